@@ -254,7 +254,7 @@ public final class Courier implements AutoCloseable {
             LOG.log(Level.WARNING, what + last.attempt(), failure);
         } catch (RuntimeException unpublished) {
             unpublished.addSuppressed(failure);
-            LOG.log(Level.WARNING, "a message of " + topic + " is lost", unpublished);
+            LOG.log(Level.WARNING, "cannot publish a dead letter of " + topic, unpublished);
         }
     }
 
@@ -263,7 +263,7 @@ public final class Courier implements AutoCloseable {
         office.ticker().sleep(Duration.ofNanos(interruptLate()));
     }
 
-    /** Interrupts an attempt that exceeds its time limit; returns when to check again. */
+    /** Interrupts an overdue attempt; returns the nanoseconds until the next check. */
     private synchronized long interruptLate() {
         var limit = terms.timeLimit().toNanos();
         var left = endNanos - office.ticker().nanos();
@@ -279,7 +279,7 @@ public final class Courier implements AutoCloseable {
         return limit;
     }
 
-    /** Marks an attempt that was interrupted from outside, which is not the message's fault. */
+    /** Marks an attempt that closing has interrupted, which is not the message's fault. */
     private static final class Stopped extends Exception {
         Stopped() {
             super("stopped", null, false, false);

@@ -29,7 +29,6 @@ public final class DeadLetter {
     /** The prefix of the headers above, in lower case. */
     static final String PREFIX = "dead-";
 
-    /** The maximum length of a reason. */
     private static final int REASON_CHARS_MAX = 1000;
 
     private DeadLetter() {}

@@ -9,8 +9,8 @@ import java.time.Duration;
 /**
  * The dispatcher for brokers that store messages until they are acknowledged: a {@link Courier}
  * that also says which messages to acknowledge. Publishing a dead letter is retried until it
- * succeeds, because the message would otherwise be lost. One thread delivers; any thread may close
- * it.
+ * succeeds or the subscription ends, because the message would otherwise be lost. One thread
+ * delivers; any thread may close it.
  */
 public final class KeptMessages implements AutoCloseable {
 

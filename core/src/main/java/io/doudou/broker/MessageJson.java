@@ -71,7 +71,7 @@ public final class MessageJson {
         return Message.of("");
     }
 
-    /** Removes characters that Go allows in headers but {@link Message} does not. */
+    /** Replaces control characters, which Go allows in headers, and drops unnamed headers. */
     private static Map<String, String> clean(Map<String, String> header) {
         var clean = new TreeMap<String, String>();
         header.forEach(

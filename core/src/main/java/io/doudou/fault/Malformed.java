@@ -2,7 +2,7 @@ package io.doudou.fault;
 
 import org.jspecify.annotations.Nullable;
 
-/** The peer's response cannot be parsed. The connection is closed, and a retry does not help. */
+/** A response, request or message cannot be parsed, so a retry does not help. */
 public final class Malformed extends ServiceException {
 
     public Malformed(String message) {

@@ -28,7 +28,7 @@ public record Figure(
         return new Figure(name, help, Kind.COUNTER, Map.of(), value);
     }
 
-    /** Returns a copy with one more label and another value. */
+    /** Returns a copy with this value, and with this label in place of any earlier ones. */
     public Figure labelled(String label, String labelValue, double number) {
         return new Figure(name, help, kind, Map.of(label, labelValue), number);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
  * <pre>{@code
  * application
  *         .check(Check.tcp("database", "db", 5432))
- *         .check(Check.ping("disk", () -> Files.createTempFile("room", "")))
+ *         .check(Check.ping("disk", () -> Files.delete(Files.createTempFile("probe", ""))))
  *         .check(Check.http("rates", URI.create("http://rates/health")).optional());
  * }</pre>
  *

@@ -3,7 +3,7 @@ package io.doudou.option;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** Parses and formats durations in Go's syntax, such as {@code 1m30s}. */
+/** Parses and formats durations in Go's syntax, with whole h, m, s and ms only: {@code 1m30s}. */
 public final class Durations {
 
     private static final Pattern WHOLE = Pattern.compile("([0-9]{1,9}(ms|s|m|h))+|0");

@@ -90,7 +90,7 @@ public final class Option<T> {
     /**
      * Returns a copy with a constraint.
      *
-     * @param limit follows "must be" in error messages: {@code 0 to 65535}
+     * @param limit follows "must be" in error messages, in place of the earlier text
      */
     public Option<T> where(Predicate<T> condition, String limit) {
         return new Option<>(key, kind, fallback, rule.and(condition, limit), remarks);
@@ -215,7 +215,6 @@ public final class Option<T> {
         }
     }
 
-    /** Further properties of an option. */
     private record Remarks(boolean secret, List<String> otherKeys, String about) {
         static final Remarks NONE = new Remarks(false, List.of(), "");
     }

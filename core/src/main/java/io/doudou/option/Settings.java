@@ -18,8 +18,9 @@ import java.util.TreeSet;
  * option once, in its constructor, into a final field.
  *
  * <p>The first source with a value wins: the command line, the environment, {@code .env.<GDD_ENV>},
- * {@code .env}, the program, the default. A blank variable ({@code GDD_PORT=}) means the default,
- * whatever files say; only a string option takes the empty string as a value.
+ * {@code .env}, the program, the default. A blank variable ({@code GDD_PORT=}) means the program's
+ * value or else the default, whatever files say; only a string option takes the empty string as a
+ * value.
  *
  * <p>Loops instead of streams, because this runs while a program starts, when each lambda takes the
  * JVM longer than all of this work.
@@ -323,6 +324,5 @@ public final class Settings {
         return names;
     }
 
-    /** A text and its source. */
     private record Found(String text, String origin) {}
 }

@@ -78,7 +78,7 @@ public final class FailoverClient implements AutoCloseable {
         return servers.get(Math.floorMod(turn.get(), servers.size()));
     }
 
-    /** This process's address as the server sees it; empty when both are on one machine. */
+    /** This process's address as the server sees it; empty for loopback, or without a route. */
     public Optional<String> seesUsAt() {
         var uri = URI.create(server());
         var host = uri.getHost().replaceAll("[\\[\\]]", "");
@@ -114,7 +114,7 @@ public final class FailoverClient implements AutoCloseable {
     /**
      * Sends a request, and waits for the whole response.
      *
-     * @throws Unreachable on timeout, or when the response exceeds 64 MB
+     * @throws Unreachable on a network failure, on timeout, or when the response exceeds 64 MiB
      * @throws Cancelled when the thread is interrupted
      */
     public HttpResponse<byte[]> send(HttpRequest.Builder request, Duration limit) {

@@ -65,7 +65,6 @@ public final class MachineName {
         }
     }
 
-    /** A source of the name. */
     private interface Supplied {
         Optional<String> name();
     }

@@ -77,8 +77,8 @@ public final class OwnAddress {
     /**
      * All addresses that other machines may reach, the best one first: that of the default route,
      * then those of other networks, then those of bridges. IPv6 addresses come first only where
-     * IPv6 has the one default route. Where the default route has a public address, a private one
-     * of another network adapter comes before it. Empty on a machine without a network.
+     * IPv4 has no default route and IPv6 has one. Where the default route has a public address, a
+     * private one of another network adapter comes before it. Empty on a machine without a network.
      *
      * @throws UncheckedIOException when the system does not tell its addresses
      */

@@ -48,7 +48,7 @@ public final class ProblemReader {
         return reader.fault(reader.status(500));
     }
 
-    /** Parses a fault; returns {@code otherwise} if the JSON is not an object or has no status. */
+    /** Parses a fault; {@code otherwise} replaces a non-object, and supplies a missing status. */
     public static Fault fault(byte[] json, Fault otherwise) {
         var reader = new ProblemReader();
         return reader.read(json) ? reader.fault(reader.status(otherwise.status())) : otherwise;

@@ -1,6 +1,6 @@
 package io.doudou.protocol;
 
-/** The reason phrases of HTTP error statuses (RFC 9110, 15, and the IANA registry). */
+/** Reason phrases of HTTP errors (RFC 9110, 15; IANA); some, such as 425, have older names. */
 public final class StatusPhrase {
 
     private StatusPhrase() {}

@@ -127,7 +127,7 @@ final class MemoryRegistry implements Registry {
         }
     }
 
-    /** The nodes by version; the newest registration determines the service's metadata. */
+    /** The nodes by version; the node that joined last determines the service's metadata. */
     private List<Service> snapshot(String name) {
         var versions = new LinkedHashMap<String, Service>();
         for (var each : announced.getOrDefault(name, Map.of()).values()) {
@@ -165,6 +165,5 @@ final class MemoryRegistry implements Registry {
         }
     }
 
-    /** Identifies a node. */
     private record Place(String service, String node) {}
 }

@@ -135,7 +135,7 @@ final class MergedRegistry implements Registry {
         return new MergedWatch(name, results(part -> part.watch(name)), workers);
     }
 
-    /** A node that any registry still lists is alive; else the first that knows it decides. */
+    /** A node that any registry reports as alive is alive; else the first that knows it decides. */
     @Override
     public Optional<Sighting.Status> status(String service, String node) {
         var known = parts.stream().flatMap(part -> part.status(service, node).stream()).toList();

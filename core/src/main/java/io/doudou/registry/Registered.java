@@ -28,7 +28,6 @@ record Registered(
     /** The name of the entry. */
     static final String KEY = "doudou";
 
-    /** The longest address that is accepted. */
     private static final int ADDRESS_CHARS_MAX = 2048;
 
     private static final JsonFields FIELDS =

@@ -115,8 +115,9 @@ public interface Registry extends AutoCloseable {
      *
      * @param addresses base URLs by service name; several, separated by commas, are several nodes;
      *     the scheme {@code mucp} instead of {@code http}, or {@code mucps} instead of {@code
-     *     https}, means a node that is called by go-micro's remote procedure calls; with {@code ws}
-     *     and {@code wss}, streams use WebSocket
+     *     https}, means a node that is called by go-micro's remote procedure calls, and {@code
+     *     grpc} or {@code grpcs} one that is called by gRPC; with {@code ws} and {@code wss},
+     *     streams use WebSocket
      * @throws IllegalArgumentException naming the service and the address that is not a base URL
      */
     static Registry fixed(Map<String, String> addresses) {

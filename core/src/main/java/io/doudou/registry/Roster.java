@@ -15,7 +15,7 @@ public interface Roster {
     /** All known nodes, including former ones while they are remembered. */
     List<Sighting> sightings();
 
-    /** Metrics of the registry; none by default. */
+    /** Metrics of the registry; may be empty. */
     List<Figure> figures();
 
     /** Creates the default view of a registry, which shows all listed nodes as alive. */

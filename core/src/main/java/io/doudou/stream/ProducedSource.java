@@ -110,7 +110,7 @@ final class ProducedSource<T> implements Source<T> {
         }
     }
 
-    /** Adds a value; returns when the reader asks for the next one, or will soon. */
+    /** Adds a value; returns when the reader has taken it, or the prefetch buffer has space. */
     private void put(T value) throws InterruptedException {
         offer(new Value<>(value));
         if (untaken.get() > ahead) {

@@ -46,8 +46,8 @@ public interface Source<T> extends Iterable<T>, AutoCloseable {
     }
 
     /**
-     * A source of existing values, or of values that are created while it is read. Closing does
-     * nothing.
+     * A source of existing values, or of values that are created while it is read. Closing it does
+     * not close the iterable.
      */
     static <T> Source<T> of(Iterable<? extends T> values) {
         return new IteratorSource<>(values.iterator());

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param isRunning whether its thread was started and has not ended
  * @param restarts how often its task failed unexpectedly and was restarted
  * @param failingSince when it began to fail; empty while it works
- * @param lastFailure the exception as text; empty when there was none
+ * @param lastFailure the exception as text, or the reason for {@link Worker#hindered}, if any
  */
 public record WorkerStatus(
         String name,

@@ -31,7 +31,7 @@ public final class Talk implements Conversation {
     /** The flow-control window: the maximum number of messages in flight or unread. */
     public static final int WINDOW_MESSAGES = 256;
 
-    /** The window in bytes; a larger message is sent alone. */
+    /** The window in bytes; the message that fills it may be of any size. */
     public static final int WINDOW_BYTES = 256 << 10;
 
     /** Sends frames to the other side. */
@@ -92,7 +92,7 @@ public final class Talk implements Conversation {
     /**
      * Creates one side of a new stream.
      *
-     * @param what the prefix of error messages: {@code the conversation with shop}
+     * @param what the prefix of error messages: {@code the stream with shop}
      * @param budget limits the unread messages of all streams; a stream that exceeds it fails
      */
     public Talk(String what, Line line, MessageBudget budget, Ticker ticker) {
@@ -201,7 +201,7 @@ public final class Talk implements Conversation {
         }
     }
 
-    /** Fails the stream and notifies the other side, which does not know yet. */
+    /** Fails the stream; the other side is notified when this side closes. */
     private void protocolError(String how) {
         isProtocolError |= failure == null;
         failed(how);
@@ -389,7 +389,7 @@ public final class Talk implements Conversation {
         line.closed();
     }
 
-    /** A send failure is ignored: the other side detects the loss itself. */
+    /** Sends a frame; a failure breaks the stream, but is not thrown. */
     private void tell(Said said) {
         try {
             line.say(said);

@@ -64,7 +64,7 @@ class JsonReaderTest {
                         new Problem("query.tags[\"b?c?\"]", "must not be null"));
     }
 
-    /** What Go writes for slices and maps that nobody has filled. */
+    /** Go writes null for nil slices and maps. */
     @Test
     void nullIsAnEmptyListMapOrArrayOfBytes() {
         List<String> list = nothing(in -> in.list(JsonReader::string));

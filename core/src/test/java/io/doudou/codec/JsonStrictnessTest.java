@@ -180,7 +180,7 @@ class JsonStrictnessTest {
         return JsonCodec.of(in -> in.list(JsonReader::string), (out, value) -> out.nullValue());
     }
 
-    /** Reads every shape there is through the reader's own methods. */
+    /** Reads any JSON value through the reader's own methods. */
     private static JsonCodec<@Nullable Object> anything() {
         return JsonCodec.of(JsonStrictnessTest::readAnything, (out, value) -> out.nullValue());
     }

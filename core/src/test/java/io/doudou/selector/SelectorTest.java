@@ -206,7 +206,7 @@ class SelectorTest {
             moved += before.equals(chosenFor("user " + i, afterwards, five)) ? 0 : 1;
         }
         assertThat(counts).hasSize(4);
-        // A fifth of them in the mean: what the new node takes over.
+        // On average the new node takes over a fifth of the keys.
         assertThat(moved).isBetween(1_200, 2_800);
     }
 

@@ -128,7 +128,7 @@ final class ByteOutput {
         littleEndian(bits, count);
     }
 
-    /** Writes a text after its tag and its length; half a surrogate pair is refused. */
+    /** Writes a text after its tag and its length; an unpaired surrogate falls back to JSON. */
     void field(int tag, String text) {
         int length = text.length();
         ensure(2 * VARINT_BYTES_MAX + length);

@@ -459,7 +459,6 @@ final class FromProtobufJson {
         return Duration.ofSeconds(seconds, nanos);
     }
 
-    /** Copies the value. */
     private void copy() throws IOException {
         switch (in.currentToken()) {
             case START_OBJECT -> {

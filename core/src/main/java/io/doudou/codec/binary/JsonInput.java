@@ -14,10 +14,7 @@ import io.doudou.codec.MessageShape;
 import java.io.IOException;
 import java.math.BigDecimal;
 
-/**
- * Reads the JSON that is converted to other encodings. The framework wrote it, so an error in it is
- * a bug.
- */
+/** Reads the JSON that is converted to other encodings; invalid JSON is an illegal argument. */
 final class JsonInput {
 
     /** Buffers kept for reuse by all threads; virtual threads are too many to have their own. */
@@ -127,7 +124,7 @@ final class JsonInput {
         return in.getLongValue();
     }
 
-    /** Checks that the current token is an integer. */
+    /** Checks that the current token is a number. */
     static JsonParser number(JsonParser in) throws IOException {
         if (in.currentToken() != JsonToken.VALUE_NUMBER_INT) {
             expect(in, JsonToken.VALUE_NUMBER_FLOAT);

@@ -81,7 +81,7 @@ final class ProtobufReader {
         }
     }
 
-    /** Whether the field is present; a wrapped field may be omitted if empty. */
+    /** Whether the field is present; an empty required UUID, time or decimal counts as absent. */
     private boolean isThere(FieldShape field, ProtobufScan.Fields found, int index) {
         if (found.first(index) == ProtobufScan.NONE) {
             return false;
@@ -147,7 +147,7 @@ final class ProtobufReader {
     }
 
     private Malformed outOfBounds(ProtobufScan.Fields found) {
-        return scan.broken("has " + whole(found, 0) + " seconds where a number must be in bounds");
+        return scan.broken("has " + whole(found, 0) + " seconds, which is out of range");
     }
 
     private long whole(ProtobufScan.Fields found, int index) {

@@ -16,7 +16,6 @@ import java.util.Arrays;
  */
 final class ProtobufScan {
 
-    /** No entry. */
     static final int NONE = -1;
 
     private static final int GROUP_DEPTH_MAX = 100;

@@ -9,7 +9,7 @@ import io.doudou.fault.Malformed;
 
 import java.util.List;
 
-/** Sends messages with a single field of bytes as these bytes. Refuses all other messages. */
+/** Sends a message with a single bytes field as those bytes, and one without fields as no bytes. */
 record RawBytes() implements Codec {
 
     private static final List<String> CONTENT_TYPES = List.of("application/octet-stream");
@@ -66,6 +66,6 @@ record RawBytes() implements Codec {
     }
 
     private static String refusal(MessageShape shape) {
-        return shape + " is more than one field of bytes, and has no form as raw bytes";
+        return shape + " is not a single bytes field, so it has no form as raw bytes";
     }
 }

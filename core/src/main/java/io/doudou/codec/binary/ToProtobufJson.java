@@ -65,7 +65,7 @@ final class ToProtobufJson {
     }
 
     /**
-     * Converts JSON to a message.
+     * Converts the JSON of one message.
      *
      * @param isExact whether to follow protobuf's libraries even where Go structs expect another
      *     form

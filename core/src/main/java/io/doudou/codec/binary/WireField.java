@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class WireField {
 
-    /** The placeholder for a missing value. */
+    /** The placeholder for a null value, or for no chosen field yet. */
     static final WireField NOTHING = new WireField(Role.FIELD, null, null);
 
     /** The placeholder for the name of the chosen alternative. */
@@ -66,7 +66,7 @@ final class WireField {
     /** Whether it is encoded as a plain varint. */
     final boolean isVarint;
 
-    /** Whether it can be read without checks: one encoding, not nested, and may be empty. */
+    /** Whether it can be read without checks: not packable, no wrapper or oneof, may be empty. */
     final boolean isPlain;
 
     /**

@@ -36,7 +36,7 @@ final class WireReader extends JsonReader {
     /** Longer messages are converted via JSON, so that no length overflows here. */
     private static final int MESSAGE_BYTES_MAX = 1 << 26;
 
-    /** The longest key of a map in bytes; the limit of JSON is larger. */
+    /** The longest key of a map in characters; the limit of JSON is larger. */
     private static final int KEY_BYTES_MAX = 1 << 12;
 
     private static final int KEY_TAG = 1 << 3 | ProtobufWire.LENGTH;

@@ -47,7 +47,7 @@ class DirectProtobufTest {
     private static final JsonCodec<@Nullable Object> STRICT = new TreeCodec(true).of(ALL);
     private static final Descriptor DESCRIPTOR = OracleShapes.DESCRIPTOR;
 
-    /** One character, two halves of a pair. */
+    /** A surrogate pair. */
     private static final String PAIR = "\ud83d\ude00";
 
     /** A codec without the direct fast path. */
@@ -73,7 +73,7 @@ class DirectProtobufTest {
         }
     }
 
-    /** What comes of a message, as text: the value, the problems, or a refusal. */
+    /** The result of decoding a message, as text: the value, the problems, or the refusal. */
     private static <T extends @Nullable Object> String outcome(
             Codec codec, byte[] message, JsonCodec<T> values, boolean isAnswer) {
         var problems = new Problems();
@@ -125,7 +125,7 @@ class DirectProtobufTest {
                 doubts++;
             }
         }
-        // The character that stands for what is no UTF-8 is sent now and then.
+        // Some random strings contain U+FFFD, which makes the direct reader fall back.
         assertThat(doubts).as(REPLAY).isLessThan(ROUNDS / 20);
     }
 
@@ -168,7 +168,7 @@ class DirectProtobufTest {
         }
     }
 
-    /** Trees in each other: two levels of JSON each. */
+    /** Nested trees; each adds two levels of JSON. */
     private static Map<String, Object> deep(int depth) {
         var tree = Map.<String, Object>of("trees", List.of());
         for (int i = 1; i < depth; i++) {

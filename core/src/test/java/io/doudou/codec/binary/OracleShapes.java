@@ -55,7 +55,7 @@ final class OracleShapes {
         shapes.field("times", Cardinality.MANY, "Timestamp");
         shapes.field("length", Cardinality.OPTIONAL, "Duration");
         shapes.field("lengths", Cardinality.MAP, "Duration");
-        // Its last field comes behind the one that is described next.
+        // The last field of this oneof has a higher number than the next field.
         shapes.at(900).field("either", Cardinality.OPTIONAL, "Either");
         shapes.at(950).field("behind", Cardinality.ONE, FieldKind.STRING);
         return shapes.procedure("All", "All", "Leaf").build();

@@ -83,7 +83,7 @@ class ProtobufJsonTest {
         return new String(codec.fromJson(shape(shape), bytes(json)), UTF_8);
     }
 
-    /** In whatever order the members stand. */
+    /** Compares two documents, ignoring the order of their members. */
     private static void assertAlike(String json, String other) {
         assertThat(JsonTree.read(bytes(json))).isEqualTo(JsonTree.read(bytes(other)));
     }
@@ -157,7 +157,7 @@ class ProtobufJsonTest {
                 .isEqualTo("{\"orderId\":7}");
     }
 
-    /** Where structs of Go expect something else, only those get this who ask for it. */
+    /** Only the exact codec writes the forms that Go structs cannot read. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

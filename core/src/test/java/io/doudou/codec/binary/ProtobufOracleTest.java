@@ -34,12 +34,13 @@ class ProtobufOracleTest {
     private static final String REPLAY = "replay with -Ddoudou.fuzz.seed=" + SEED;
 
     /**
-     * What is refused here and read there, on purpose: numbers that JSON cannot say, and numbers
-     * and tags whose upper bits that library drops, while the one for Go refuses them.
+     * Input that this codec refuses on purpose and Google's library reads: numbers that JSON cannot
+     * express, and numbers and tags whose upper bits that library drops, while Go's refuses them.
      */
     private static final List<String> STRICTER =
             List.of(
                     "where a number must be",
+                    "seconds, which is out of range",
                     "has a tag of more than 32 bits",
                     "has a number of more than 64 bits");
 
@@ -78,7 +79,7 @@ class ProtobufOracleTest {
 
     @Test
     void tagsOfMoreThan32BitsAreRefusedInsteadOfCutOff() {
-        // Field 1 of All in its first five bytes, were it not for a bit above the 32nd.
+        // The tag of field 1 of All in five bytes, but with a bit set above the 32nd.
         byte[] message = {(byte) 0x88, (byte) 0x80, (byte) 0x80, (byte) 0x80, 0x10, 1};
         assertThatExceptionOfType(Malformed.class)
                 .isThrownBy(() -> json(message))
@@ -128,16 +129,15 @@ class ProtobufOracleTest {
             return;
         }
         var theirs = theirs(bytes);
-        // A value that another one of its field hides is not looked at here.
+        // This codec does not validate a value that a later one of the same field overrides.
         if (theirs != null) {
             assertThat(ours).as(REPLAY).isEqualTo(json(theirs));
         }
     }
 
     /**
-     * What the library makes of it, written anew; null when it refuses it. It sees nine bytes at
-     * once: of ten it takes the mark of the ninth, that another one follows, for the upper bit of
-     * the number.
+     * The message as Google's library parses and re-encodes it; null if refused. Its buffer has
+     * nine bytes: with ten, it takes the ninth byte's continuation bit for the top bit of a varint.
      */
     private static byte[] theirs(byte[] bytes) {
         var in = CodedInputStream.newInstance(new ByteArrayInputStream(bytes), 9);

@@ -68,7 +68,7 @@ final class Protos {
         if (shape.form() == MessageShape.Form.CHOICE) {
             message.addOneofDecl(OneofDescriptorProto.newBuilder().setName("kind"));
         }
-        // Google's library wants those in front that are no mere optional fields.
+        // Google's library requires real oneofs before the synthetic ones of optional fields.
         for (var field : shape.fields().stream().filter(FieldShape::isOneof).toList()) {
             for (var one : field.message().fields()) {
                 message.addField(field(one, false).setOneofIndex(message.getOneofDeclCount()));
@@ -300,7 +300,7 @@ final class Protos {
         return new One(String.valueOf(value), value);
     }
 
-    /** Of any length in bits, so that every length on the wire comes up. */
+    /** A number of random bit length, so that every varint length occurs. */
     private static long whole(Random random, int bits) {
         var value = random.nextLong() >>> random.nextInt(Long.SIZE);
         var fitting = bits == Long.SIZE ? value : (long) (int) value;

@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class TreeCodec {
 
-    /** Texts of fields that may be absent are no longer than this. */
+    /** The maximum length of an optional string, as a constraint for the tests to violate. */
     static final int CHARS_MAX = 140;
 
     private final boolean isStrict;
@@ -50,7 +50,7 @@ final class TreeCodec {
         return fields.computeIfAbsent(shape, this::named);
     }
 
-    /** Strict ones have an order that is not that of the numbers. */
+    /** A strict codec orders the fields by name, not by number. */
     private JsonFields named(MessageShape shape) {
         var names = JsonFields.none();
         var order = new ArrayList<>(shape.fields());
@@ -150,7 +150,7 @@ final class TreeCodec {
         };
     }
 
-    /** Enums of Java are not to be had here. */
+    /** A scalar of constant names, because there is no Java enum for them. */
     private static Scalar<String> constants(FieldShape field) {
         return Scalar.of("a constant", text -> checked(field, text), name -> checked(field, name));
     }
@@ -241,7 +241,7 @@ final class TreeCodec {
         }
     }
 
-    @SuppressWarnings("unchecked") // What was read from an object is a map of texts.
+    @SuppressWarnings("unchecked") // Objects are read as maps with string keys.
     private static Map<String, @Nullable Object> map(@Nullable Object value) {
         return (Map<String, @Nullable Object>) requireNonNull(value);
     }
