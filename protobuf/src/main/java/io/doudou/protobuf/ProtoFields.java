@@ -76,7 +76,7 @@ public final class ProtoFields {
     }
 
     /**
-     * Reads a message, skipping fields of other wire types.
+     * Reads a message, skipping fixed-size fields; proto2 groups are refused.
      *
      * @throws Malformed when the bytes are not a valid message
      */
