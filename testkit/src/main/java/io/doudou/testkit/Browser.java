@@ -113,7 +113,7 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** The result of a script as text; a promise is awaited. */
+    /** The value of a JavaScript expression as text; a promise is not awaited. */
     public String eval(String script) throws Exception {
         var arguments =
                 "{\"awaitPromise\":true,\"returnByValue\":true,\"expression\":"

@@ -64,7 +64,7 @@ public abstract class ConversationContract {
         void play(Conversation caller) throws Exception;
     }
 
-    /** Handles bidirectional streams only, and collects the first message of each. */
+    /** Echoes calls, runs a part for each stream, and collects the opening messages. */
     private record Talker(Part part, Queue<Message> openings) implements Transport.Answerer {
 
         static Talker of(Part part) {

@@ -26,7 +26,7 @@ public final class FailingTicker implements Ticker {
         this.thread = thread;
     }
 
-    /** Lets the next call on one of the threads fail, and waits for it. */
+    /** Lets the next {@link #nanos} or {@link #sleep} of such a thread fail, and waits for it. */
     public void fail() throws InterruptedException {
         isDue.set(true);
         failed.await();

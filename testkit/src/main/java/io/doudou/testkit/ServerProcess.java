@@ -70,7 +70,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits for a condition, and fails with the log when it does not come true in a minute. */
+    /** Waits for a condition; fails with the log after a minute, or when the server has ended. */
     public void await(BooleanSupplier condition) {
         var time = Ticker.system();
         var end = time.nanos() + READY.toNanos();

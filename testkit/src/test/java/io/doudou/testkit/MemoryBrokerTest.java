@@ -29,7 +29,7 @@ class MemoryBrokerTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Beside what a test waits for, each subscription sleeps until an attempt may be too long. */
+    /** Each subscription has one more sleeper: the worker that enforces its time limit. */
     private static final int WATCH = 1;
 
     private final ManualTicker ticker = new ManualTicker();
@@ -228,7 +228,7 @@ class MemoryBrokerTest {
                 latch.await();
                 return;
             } catch (InterruptedException ignored) {
-                // That is the point.
+                // Keeps waiting on purpose.
             }
         }
     }

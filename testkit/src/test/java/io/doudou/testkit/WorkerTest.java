@@ -33,7 +33,7 @@ class WorkerTest {
     private final List<Duration> pauses = new CopyOnWriteArrayList<>();
     private final Workers workers = new Workers(new Sleepless());
 
-    /** What the task of a test throws next; it returns normally for each {@link Fine}. */
+    /** The exceptions that the task throws, in order; for a {@link Fine} it returns normally. */
     private final BlockingQueue<Throwable> next = new LinkedBlockingQueue<>();
 
     private final LogLines log = new LogLines(Worker.class);
@@ -224,7 +224,7 @@ class WorkerTest {
         }
     }
 
-    /** Time stands still, and sleeping takes none. */
+    /** A clock that stands still, and whose sleep returns at once. */
     private final class Sleepless implements Ticker {
         @Override
         public long nanos() {
