@@ -125,7 +125,7 @@ final class GrpcFrames {
     /**
      * Reads the next message of a stream; null at its end. Blocks.
      *
-     * @param kept is told after each read how much memory an incomplete message takes
+     * @param kept called after each read with the size of the buffer for the incomplete message
      * @throws Fault as {@link #read} and {@link #end}
      */
     byte @Nullable [] next(InputStream in, IntConsumer kept) throws IOException {

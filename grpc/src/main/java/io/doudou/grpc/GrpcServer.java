@@ -39,7 +39,7 @@ final class GrpcServer implements Protocol.Server {
 
     private static final byte[] NOTHING = {};
 
-    /** Headers about the HTTP body, which are no metadata of the call. */
+    /** Headers of plain HTTP responses, which are not passed on as gRPC metadata. */
     private static final Set<String> BODY_HEADERS =
             Set.of("Allow", "Cache-Control", "Vary", "X-Accel-Buffering");
 
@@ -130,7 +130,7 @@ final class GrpcServer implements Protocol.Server {
         return reply(request.head(), procedure, form, shape, procedure.call(call));
     }
 
-    /** The encoding of the messages; JSON is that of protobuf if there are descriptors. */
+    /** The encoding of the messages; JSON follows protobuf's mapping if there are descriptors. */
     private MessageForm form(Procedure procedure, HeaderList headers) {
         var header = headers.get(CONTENT_TYPE);
         var type = header == null ? "" : header.split(";", 2)[0].toLowerCase(Locale.ROOT).strip();
@@ -188,7 +188,7 @@ final class GrpcServer implements Protocol.Server {
         }
     }
 
-    /** Without a message, the status is in the headers, and there are no trailers. */
+    /** Sends gRPC's "trailers-only" response: no message, and the status in the headers. */
     @Override
     public Reply refused(Head head, Outcome.Failed refusal) {
         var headers = opened(head, refusal.headers());

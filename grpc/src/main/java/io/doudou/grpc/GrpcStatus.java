@@ -101,7 +101,7 @@ final class GrpcStatus {
     /**
      * The trailers of a failed call.
      *
-     * @param service the one that failed
+     * @param service the name of the service that failed
      * @param isMicro whether the caller is a program of go-micro, whose older releases look for
      *     their error in the message
      */
