@@ -25,9 +25,7 @@ record Closing(int code, String reason) {
     /** The base of application codes, to which the HTTP status is added. */
     private static final int OWN = 4000;
 
-    /**
-     * The code for a fault: a registered one where it fits, else 4000 and the status, such as 4404.
-     */
+    /** The code for a fault: a registered one where it fits, else 4000 plus the status (4404). */
     static Closing of(Fault fault) {
         var text = fault.code() + ": " + fault.detail();
         if (fault.code().equals("server.stopping")) {

@@ -72,7 +72,7 @@ record Compression(WebSocketExtension extension, String answer) {
         return null;
     }
 
-    /** A server may choose both, whether the client has offered them or not. */
+    /** Turns context takeover off in both directions, which a server may do without an offer. */
     private static WebSocketExtensionData withoutContext(WebSocketExtensionData offer) {
         var parameters = new HashMap<String, @Nullable String>(offer.parameters());
         parameters.put("server_no_context_takeover", null);

@@ -39,9 +39,9 @@ final class Frames implements AutoCloseable {
     }
 
     /**
-     * Reads frames.
+     * Creates a decoder.
      *
-     * @param isMasked whether they are of a client
+     * @param isMasked whether the frames come from a client
      * @param compression null: there is none
      * @param messageBytesMax how large a message may be, also decompressed
      */
@@ -65,7 +65,7 @@ final class Frames implements AutoCloseable {
     }
 
     /**
-     * Writes frames.
+     * Creates an encoder.
      *
      * @param isMasked whether this side is a client
      * @param compression null: there is none
@@ -91,7 +91,7 @@ final class Frames implements AutoCloseable {
     /**
      * The next frame that is complete; null when more bytes are needed.
      *
-     * @throws CodecException when what follows breaks a rule or a limit
+     * @throws CodecException when the next frame violates the protocol or a size limit
      */
     @Nullable WebSocketFrame next() {
         WebSocketFrame frame = codec.readInbound();

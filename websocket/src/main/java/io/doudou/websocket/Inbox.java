@@ -12,8 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bounded queue of received messages. While the method reads none, the connection is not read
- * beyond a few messages. One thread adds, one reads, any closes.
+ * A bounded queue of received messages. While it is full, the connection is not read. One thread
+ * adds, one reads, any closes.
  */
 final class Inbox implements Source<byte[]> {
 

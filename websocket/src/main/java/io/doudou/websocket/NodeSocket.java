@@ -78,8 +78,8 @@ final class NodeSocket implements Source<byte[]> {
     }
 
     /**
-     * Sends unsolicited pongs as a heartbeat (RFC 6455, 5.5.3). Pings are read only with the next
-     * value, and processing a value may take longer than the node waits.
+     * Sends unsolicited pongs as a heartbeat (RFC 6455, 5.5.3). Pings are answered only within
+     * {@link #next}, and the caller may take longer for a value than the node waits for a pong.
      */
     private void beat(Duration ping, Ticker ticker) {
         try {
@@ -92,7 +92,7 @@ final class NodeSocket implements Source<byte[]> {
         }
     }
 
-    /** Whether everything was sent. */
+    /** Sends the values, then an empty message as their end; returns whether all were sent. */
     private boolean pump(Source<byte[]> values) {
         var isMade = true;
         try (values) {

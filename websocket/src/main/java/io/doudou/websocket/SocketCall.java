@@ -34,12 +34,12 @@ import java.util.concurrent.ExecutionException;
 /**
  * The server side of a WebSocket connection, which is one call of a streaming method.
  *
- * <p>Three threads take part. The caller thread runs the method and reads the stream that it
- * returns. The reader thread receives messages and pings. The server thread sends the frames of
- * both.
+ * <p>Three threads take part. The call thread runs the method and reads the stream that it returns.
+ * The reader thread receives messages and pings. The server thread sends the frames of both.
  *
  * <p>The connection is accepted when the method returns, or reads its first message. An earlier
- * failure, such as a missing login, is an ordinary HTTP error response.
+ * failure, such as a missing login, is an ordinary HTTP error response. For a method with a body,
+ * the first message is read before any filter runs, so its failures are close codes.
  */
 final class SocketCall implements Reply.Takeover {
 
@@ -87,7 +87,7 @@ final class SocketCall implements Reply.Takeover {
         this.ticker = ticker;
     }
 
-    // The method, on the caller's thread.
+    // The method, on the call thread.
 
     /** Calls the method, and waits until the connection can be accepted or refused. */
     Reply begin(Incoming request, HeaderList headers) throws Exception {
