@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Converts JSON to parameters in the style {@code deepObject} of OpenAPI and back: {@code
- * {"a":{"b":1,"c":[2]}}} as {@code name[a][b]=1&name[a][c][]=2}. OpenAPI leaves lists open; they
- * are written as PHP, Rails and most libraries for JavaScript read them.
+ * {"a":{"b":1,"c":[2]}}} as {@code name[a][b]=1&name[a][c][]=2}. OpenAPI does not define lists;
+ * they are written as PHP, Rails and most libraries for JavaScript read them.
  */
 public final class DeepObjects {
 

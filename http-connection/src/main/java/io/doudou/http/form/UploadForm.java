@@ -151,7 +151,7 @@ public final class UploadForm extends InputStream {
                             + CallScope.current().requestId()
                             + " in "
                             + limits.folder()
-                            + ": make room there, or choose a folder that can be written with"
+                            + ": free some space there, or choose a writable directory with"
                             + " GDD_HTTP_UPLOAD_FOLDER",
                     failure);
             throw new Fault(

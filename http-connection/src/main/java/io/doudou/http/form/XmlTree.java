@@ -14,9 +14,9 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Parses XML into maps, lists and strings: an element with children or attributes is a map, any
- * other is its text, and siblings of the same name are a list. Namespaces are ignored. A DTD is
- * rejected, which rules out entity expansion and external entities.
+ * Parses XML into maps, lists and strings: an element with children, or with attributes and no
+ * text, is a map, any other is its text, and siblings of the same name are a list. Namespaces are
+ * ignored. A DTD is rejected, which rules out entity expansion and external entities.
  */
 final class XmlTree {
 

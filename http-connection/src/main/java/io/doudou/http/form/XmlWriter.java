@@ -101,7 +101,7 @@ public final class XmlWriter extends JsonWriter {
         next();
     }
 
-    /** The next value of a list is written as the last one; members of objects say their name. */
+    /** Prepares for the next list element; in an object, {@code name} sets the form instead. */
     private void next() {
         form = open.isEmpty() ? form : open.getFirst().each();
     }

@@ -59,7 +59,7 @@ public final class EventLines extends FilterInputStream {
         return count;
     }
 
-    /** The lines of the events that end in what arrives next. */
+    /** Reads once, and returns a line for each event that is now complete. */
     private byte[] next() throws IOException {
         var lines = new ByteArrayOutputStream();
         int count = in.read(buffer, 0, buffer.length);

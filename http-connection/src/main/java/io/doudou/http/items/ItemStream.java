@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Encodes a source as a response body, one item per chunk. Closing it closes the source. Read by
- * one thread; any thread may close it.
+ * Encodes a source as an HTTP body, one item per chunk. Closing it closes the source. Read by one
+ * thread; any thread may close it.
  */
 public final class ItemStream extends PieceInput {
 

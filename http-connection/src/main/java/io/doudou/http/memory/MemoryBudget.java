@@ -164,7 +164,7 @@ public final class MemoryBudget {
                     Level.WARNING,
                     "refused "
                             + refused.getAndSet(0)
-                            + " times to hold more for clients that send or read slowly: "
+                            + " times to buffer more for clients that send or read slowly: "
                             + taken
                             + " of "
                             + bytesMax

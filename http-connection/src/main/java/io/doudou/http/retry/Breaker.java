@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * opens it again. Nested calls of the trial call are admitted, too: it could not succeed without
  * them. They are recognized by their request id, which they inherit.
  *
- * <p>A node that cannot be reached gets calls only when there is no other node, at once and for a
- * pause that doubles with each failure. That alone does not open the breaker, so that the only node
- * of a service is found again as soon as it has restarted.
+ * <p>An unreachable node is ejected at its first failure, for a pause that doubles with each
+ * further one: it gets calls only when there is no other node. So the only node of a service is
+ * found again as soon as it has restarted. These failures count towards opening the breaker, too.
  *
  * <p>When the breakers of all nodes are open, the fault is often elsewhere: this machine was busy,
  * or one kind of call fails everywhere. So calls are sent {@linkplain #enterAnyway anyway}. A

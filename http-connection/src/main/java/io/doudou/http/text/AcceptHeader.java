@@ -19,7 +19,7 @@ public final class AcceptHeader {
         return accepted;
     }
 
-    /** The weight of a coding, 0 to 1; 0 when the list does not allow it. */
+    /** The weight of a coding or media type, 0 to 1; only its exact name and {@code *} match. */
     public static double weightOf(String accept, String coding) {
         var any = 0.0;
         for (var member : accept.split(",")) {

@@ -60,7 +60,7 @@ public final class FieldNames {
         "X-Request-Timeout",
     };
 
-    // The table size: a power of two, about ten times the number of names, to avoid collisions.
+    // The table size: a power of two, several times the number of names, to avoid collisions.
     private static final int PLACES = 256;
     private static final String[][] TABLE = table();
 

@@ -70,7 +70,7 @@ public final class MediaParameters {
     }
 
     /**
-     * Only a quote or backslash is escaped: some clients send {@code "C:\\folder\\file"} as it is.
+     * Only a quote or backslash is escaped: some clients send {@code "C:\folder\file"} as it is.
      */
     private boolean isEscape() {
         return text.charAt(at) == '\\'

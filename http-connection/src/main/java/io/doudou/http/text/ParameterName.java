@@ -19,7 +19,7 @@ public final class ParameterName {
         return sent.equals(name) || (sent.endsWith("]") && isSameInBrackets(sent, name));
     }
 
-    /** Shortens an untrusted name and removes line breaks, for error messages. */
+    /** Shortens an untrusted name for messages; all but visible ASCII becomes {@code ?}. */
     public static String shown(String sent) {
         var start = sent.substring(0, Math.min(sent.length(), SHOWN_MAX));
         return start.replaceAll("[^!-~]", "?") + (sent.length() > SHOWN_MAX ? "..." : "");

@@ -48,7 +48,7 @@ public final class Percent {
     }
 
     /**
-     * Decodes a part of a path, strictly. A plus sign stays one.
+     * Decodes a part of a path, strictly. A plus sign is not changed.
      *
      * @throws Fault 400 when the encoding is broken, no UTF-8, or holds a NUL, which file systems
      *     and databases treat as a terminator

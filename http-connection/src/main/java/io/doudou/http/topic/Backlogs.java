@@ -33,7 +33,7 @@ import java.util.Set;
  */
 public final class Backlogs implements AutoCloseable {
 
-    /** How long a queue exists without members. */
+    /** How long a backlog waits for a member to take its next message. */
     static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(100);

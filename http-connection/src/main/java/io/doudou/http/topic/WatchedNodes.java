@@ -35,7 +35,7 @@ final class WatchedNodes implements AutoCloseable {
     private volatile List<Service> versions;
 
     /**
-     * @param isEnough whether the receivers of the first message are known
+     * @param isEnough tells the first lookup whether it has found enough nodes to return
      * @param whenDead called with nodes that died without leaving the registry
      */
     WatchedNodes(

@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Spoiled requests: whatever arrives is a request or is refused, nothing passes a limit, and where
- * the network cuts the bytes changes nothing.
+ * Mutated requests: the decoder accepts or refuses them, stays within all limits, and gives the
+ * same result wherever the network splits the bytes.
  *
  * <p>A failure prints its seed; {@code -Ddoudou.fuzz.seed=N} replays it.
  */
@@ -60,7 +60,7 @@ class DecoderFuzzTest {
                     "GET / HTTP/1.0\r\nConnection: keep-alive, x\r\n\r\n",
                     "\r\nHEAD /%20 HTTP/1.1\r\nHost: [::1]\r\nA: b\r\nA:\r\nC: \t d \r\n\r\n");
 
-    /** What sets a decoder astray more often than a random byte does. */
+    /** Fragments that confuse a decoder more often than random bytes do. */
     private static final List<String> PIECES =
             List.of(
                     "\r\n",
@@ -123,7 +123,7 @@ class DecoderFuzzTest {
         }
     }
 
-    /** All that is found in the bytes when they arrive in parts of this size. */
+    /** The decoder's output when the bytes arrive in parts of this size. */
     private static String outcome(byte[] bytes, int partBytes) {
         var found = new Found();
         try {
@@ -160,7 +160,7 @@ class DecoderFuzzTest {
                     case MORE -> throw new IllegalStateException("the loop ends with MORE");
                 }
             }
-            if (in.isReadable()) { // Asked for each byte: an assertThat would be most of the test.
+            if (in.isReadable()) { // Runs for each byte, so assertThat would be too slow.
                 throw new AssertionError("bytes left behind");
             }
         }

@@ -70,7 +70,7 @@ class AnswerFuzzTest {
         return more;
     }
 
-    /** What the decoder found in the bytes, as a list. */
+    /** The decoder's output for these bytes, as a list. */
     private static List<String> read(byte[] bytes, int pieceBytes, long seed) {
         var decoder = new ResponseDecoder();
         decoder.begin("GET");

@@ -131,7 +131,7 @@ class PoolTest {
         assertThat(told.poll(10, TimeUnit.SECONDS)).contains("no calls are sent there any more");
     }
 
-    /** What a caller gets or is told that waits for a connection. */
+    /** Starts a caller that waits for a connection; the queue gets its result or failure. */
     private LinkedBlockingQueue<String> waiting() {
         var got = new LinkedBlockingQueue<String>();
         var thread =
