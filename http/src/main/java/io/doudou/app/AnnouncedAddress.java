@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * The address and protocol under which this node registers.
  *
- * @param metadata announces the protocol and the transport
+ * @param metadata announces the protocol, the transport and the management port
  */
 record AnnouncedAddress(String address, Map<String, String> metadata) {
 

@@ -94,7 +94,7 @@ final class Announcement {
                 List.of(node));
     }
 
-    /** The endpoints from the generator; empty for routes that were written by hand. */
+    /** The endpoints from the generator; hand-written routes get placeholder descriptions. */
     private static List<Endpoint> endpoints(Routes routes) {
         var document = routes.document(ENDPOINTS);
         if (document.isEmpty()) {

@@ -569,7 +569,7 @@ public final class Application implements AutoCloseable {
         return AdvertisedAddress.address(settings, address(), connections.registry()::host);
     }
 
-    /** The address to register; without services, no cluster is joined before a call. */
+    /** The address to register. Asking the registry joins a cluster, so only services do that. */
     private String advertised(String listening) {
         return announced().isEmpty()
                 ? listening

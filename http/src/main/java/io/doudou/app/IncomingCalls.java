@@ -42,7 +42,7 @@ final class IncomingCalls {
      * Prepares the protocols of an application.
      *
      * @param announced the services under their names in the registry
-     * @param isReady whether the application has started and does not stop
+     * @param isReady whether the application has started and is not stopping
      */
     IncomingCalls(
             Dispatcher dispatcher,

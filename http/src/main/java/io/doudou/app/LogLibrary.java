@@ -14,7 +14,7 @@ import java.util.logging.LogRecord;
  * has configured the library, it writes all lines; otherwise its lines go to the framework's log.
  * Found through {@link java.util.ServiceLoader}.
  *
- * <p>One thread calls the methods in declaration order; another calls {@link #write}.
+ * <p>Set up by one thread. Later, other threads call {@link #write} and {@link #level}.
  */
 public interface LogLibrary {
 

@@ -95,7 +95,7 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
         }
     }
 
-    /** go-doudou has two levels above error, which end the process; nothing here does. */
+    /** Maps go-doudou's levels; its {@code panic} and {@code fatal} count as {@code error}. */
     static Level level(LogLevel level) {
         return switch (level) {
             case PANIC, FATAL, ERROR -> Level.SEVERE;

@@ -35,7 +35,7 @@ record RunningParts(
 
     private static final Logger LOG = System.getLogger(RunningParts.class.getName());
 
-    /** How long before the port closes responses start to close their connections. */
+    /** The last part of the stop delay, in which each response closes its connection. */
     private static final Duration DRAIN_TIME = Duration.ofSeconds(1);
 
     static RunningParts of(

@@ -25,8 +25,8 @@ final class Versions {
     /**
      * The routes of all services.
      *
-     * @throws IllegalArgumentException when two versions of a route have different kinds of
-     *     content, so that they need different paths
+     * @throws IllegalArgumentException when two versions of a route differ in media types or access
+     *     rules, so that they need different paths
      */
     static List<Route> merged(List<Routes> services) {
         var versions = new LinkedHashMap<Place, Map<String, Route>>();

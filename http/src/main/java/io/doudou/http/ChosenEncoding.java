@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Content negotiation for {@link Encodings#ofRoutes}: uses it for callers that name its media type.
- * All others get the JSON that the OpenAPI document describes.
+ * Content negotiation: callers that name the media type of {@link Encodings#ofRoutes} may send and
+ * receive that encoding. All others get the JSON that the OpenAPI document describes.
  */
 final class ChosenEncoding implements Filter {
 
@@ -31,7 +31,7 @@ final class ChosenEncoding implements Filter {
         this.shapes = shapes;
     }
 
-    /** Adds this encoding to a route, unless that is a stream or has no messages. */
+    /** Adds this encoding to a route, unless it streams, returns no JSON or has no procedure. */
     static Route offered(Route route, Supplier<ServiceShapes> shapes) {
         boolean isJson = route.produces().filter(MediaType.JSON::equals).isPresent();
         return route.procedure()

@@ -115,8 +115,8 @@ public final class ClientOptions {
 
     /**
      * How long an open circuit breaker keeps calls away from a node, before one call tries it
-     * again. More spares a failing node, but a recovered one gets calls later. The pause of a node
-     * that cannot be reached doubles with each further failure.
+     * again. More spares a failing node, but a recovered one gets calls later. Until its breaker
+     * opens, an unreachable node is tried last for this time, doubled with each further failure.
      */
     public static final Option<Duration> BREAKER_PAUSE =
             time("GDD_CLIENT_BREAKER_PAUSE", Duration.ofSeconds(1));
@@ -202,7 +202,7 @@ public final class ClientOptions {
         LEAST_LOADED,
         /** go-micro's name for its default selector: round robin. */
         DEFAULT,
-        /** go-micro's name for its caching selector: round robin, as all cache nodes here. */
+        /** go-micro's name for its caching selector: round robin; nodes are always cached. */
         CACHE
     }
 }

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Announces in each response that a route is deprecated, and when it will be removed. */
+/** Adds the headers {@code Deprecation} and {@code Sunset}, unless the handler throws. */
 final class DeprecatedHandler implements Handler {
 
     private final Handler handler;

@@ -104,7 +104,7 @@ public final class Input {
         }
         var uploads = uploadForm();
         var values = uploads != null ? uploads.texts(name) : formPairs().all(name);
-        check(name, uploads == null || uploads.files(name).isEmpty(), "must be a text and no file");
+        check(name, uploads == null || uploads.files(name).isEmpty(), "must be text, not a file");
         return values.isEmpty() ? query(name) : new Values(name, values, problems);
     }
 
@@ -117,7 +117,7 @@ public final class Input {
         return new Values(name, value == null ? List.of() : List.of(value), problems);
     }
 
-    /** Values of a header. A missing {@code Authorization} header causes a 401. */
+    /** Values of a header. A required {@code Authorization} header that is missing causes a 401. */
     public Values header(String name) {
         if (request.arguments() != null) {
             return argument(request.arguments(), name);
@@ -337,7 +337,7 @@ public final class Input {
         if (uploads == null) {
             return List.of();
         }
-        check(name, uploads.texts(name).isEmpty(), "must be a file and no text");
+        check(name, uploads.texts(name).isEmpty(), "must be a file, not text");
         return uploads.files(name);
     }
 

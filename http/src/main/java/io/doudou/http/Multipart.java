@@ -114,7 +114,7 @@ public final class Multipart implements Outgoing.Content {
         }
     }
 
-    /** As browsers do it (WHATWG HTML, multipart form data): RFC 7578 leaves quotes open. */
+    /** Escapes a name as browsers do (WHATWG HTML), because RFC 7578 has no rule for quotes. */
     private static String escape(String text) {
         return text.replace("\"", "%22").replace("\r", "%0D").replace("\n", "%0A");
     }

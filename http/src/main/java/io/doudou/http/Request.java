@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param remoteAddress the peer's address text, {@code memory} for a call within the process
  * @param scheme {@code http} or {@code https}; behind a trusted proxy, that of the client
  * @param protocol by which the method was called
- * @param arguments the parameters by name, when it is a remote procedure call; else null
+ * @param arguments the parameters by name, in a remote procedure call with {@link Passing#NAMED};
+ *     else null
  * @param answerEncoding the encoding that the caller expects instead of JSON; null: JSON
  * @param prefix the beginning of the path that trusted proxies have removed, {@code /shop}; often
  *     empty. Links from the root of the host begin with it.

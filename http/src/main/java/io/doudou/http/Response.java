@@ -251,8 +251,9 @@ public final class Response {
      * Returns a copy with one header set.
      *
      * @throws IllegalArgumentException when the name is no token or the value holds a control
-     *     character (RFC 9110, 5.5), which could add further headers; also for headers that say
-     *     where the response ends, because two contradicting ones would make two responses of one
+     *     character (RFC 9110, 5.5), which could add further headers; also for {@code
+     *     Content-Length}, {@code Transfer-Encoding} and {@code Connection}, which only the server
+     *     may write
      */
     public Response with(String header, String value) {
         check(header, value);

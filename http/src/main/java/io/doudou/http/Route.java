@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param name as shown in the route table, {@code PageUsers}
  * @param method the verb in upper case
- * @param path begins with a slash; {@code {name}} stands for one segment
+ * @param path begins with a slash; {@code {name}} stands for one segment; empty: RPC only
  * @param consumes the type of request bodies; empty: none
  * @param produces the type of response bodies; empty: no content
  * @param procedure the name for remote procedure calls; empty when these cannot call it

@@ -91,12 +91,12 @@ public interface Surface {
             throw new IllegalArgumentException("there is no check \"" + check.name() + "\"");
         }
 
-        /** The metrics of the resources that the program uses, such as a database. */
+        /** The metrics of resources (such as a database), jobs and access control. */
         default List<Figure> figures() {
             return List.of();
         }
 
-        /** The state of the background work of its registry, broker and transport. */
+        /** The state of the background work of registry, broker, clients, resources and jobs. */
         default List<WorkerStatus> workers() {
             return List.of();
         }

@@ -6,8 +6,8 @@ import io.doudou.call.SpanRecorder;
 import java.util.Optional;
 
 /**
- * Records what an application does as spans of traces. Found through {@link
- * java.util.ServiceLoader}, such as {@code telemetry}, or given to the application in code. Without
+ * Records the spans of distributed traces. An implementation, as in the module {@code telemetry},
+ * is found through {@link java.util.ServiceLoader} or given to the application in code. Without
  * one, the trace of a call is passed on unchanged.
  *
  * <p>Thread-safe. Is called by the thread that does the work, and neither blocks nor throws.

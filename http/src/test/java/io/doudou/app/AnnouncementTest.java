@@ -26,7 +26,7 @@ class AnnouncementTest {
                                 .procedure(endpoint, Passing.BODY));
     }
 
-    /** As those that were written from one {@code .proto} file are. */
+    /** Such interfaces are generated from one {@code .proto} file. */
     @Test
     void interfacesOfOneNameAreOneServiceWithAllTheirEndpointsAndOneNode() {
         var registry = Registry.inMemory();

@@ -90,7 +90,7 @@ class ApplicationTest {
         ELSEWHERE,
         /** By remote procedure calls. */
         CALLED,
-        /** By remote procedure calls that a transport in memory carries. */
+        /** By remote procedure calls over an in-memory transport. */
         CARRIED
     }
 

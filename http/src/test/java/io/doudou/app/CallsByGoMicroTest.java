@@ -205,7 +205,7 @@ class CallsByGoMicroTest {
                 .isEqualTo("\"Hello a\"");
     }
 
-    /** Handlers of go-micro hand on the headers that they got, also that of a stream. */
+    /** go-micro's handlers forward the headers they received, including the stream header. */
     @Test
     void aCallWithTheHeaderOfAStreamIsACallWhenItsProcedureDoesNotStream() throws Exception {
         for (var endpoint : List.of("Greeter.Hello", "Greeter.Nope")) {

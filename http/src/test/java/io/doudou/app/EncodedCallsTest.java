@@ -416,7 +416,7 @@ class EncodedCallsTest {
         }
     }
 
-    /** The one connection that it may have is free again, however the value failed. */
+    /** The client's only connection is free again, however the encoding failed. */
     @ParameterizedTest
     @CsvSource({"mucp, json", "mucp, protobuf", "http, json", "grpc, protobuf"})
     void aCallWhoseValueCannotBeWrittenTakesNothingFromTheNext(String protocol, String codec) {
@@ -535,7 +535,7 @@ class EncodedCallsTest {
         }
     }
 
-    /** Programs of go-micro answer so, with status 200 and no error. */
+    /** go-micro servers respond like this, with status 200 and no error header. */
     @Test
     void aNodeThatDoesNotSpeakTheEncodingIsQuoted() throws Exception {
         var text = "unsupported Content-Type: application/msgpack";

@@ -43,12 +43,12 @@ class ForwardProxyTest {
     private static final String OUTSIDE = "outside.example";
     private static final int CALLS = 50;
 
-    /** Nobody listens there, so that a call without the proxy fails. */
+    /** A closed port, so that a call without the proxy fails. */
     private static final String CLOSED = "127.0.0.1:1";
 
     private final BlockingQueue<RawNode.Heard> heard = new LinkedBlockingQueue<>();
 
-    /** A proxy that answers by itself. */
+    /** A proxy that responds itself instead of forwarding. */
     private RawNode answering() throws IOException {
         return new RawNode(
                 connection -> {
@@ -240,7 +240,7 @@ class ForwardProxyTest {
         return Response.items(request, TEXT, Source.of(List.of("Ada", "Grace")));
     }
 
-    /** Also to addresses of this machine. */
+    /** Settings that use the proxy even for loopback addresses. */
     private static Map<String, String> throughAlways(RawNode proxy, String trusted) {
         return Map.of(
                 "GDD_CLIENT_PROXY",

@@ -55,9 +55,9 @@ class GoingNodeTest {
         ANSWER,
         REFUSE,
         FAIL,
-        /** Goes away, and has not looked at it. */
+        /** Sends GOAWAY without having processed the request. */
         GO_BEFORE,
-        /** Goes away, and finishes it. */
+        /** Sends GOAWAY, and completes the request. */
         GO_AFTER
     }
 
@@ -168,7 +168,7 @@ class GoingNodeTest {
         }
     }
 
-    /** Status 200 is entry 8 of the table that both sides know (RFC 7541, appendix A). */
+    /** Status 200 is entry 8 of HPACK's static table (RFC 7541, appendix A). */
     private static void answer(RawNode.Line line, int stream) throws IOException {
         var head = new byte[] {(byte) 0x88};
         line.say(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head).bytes());

@@ -31,11 +31,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Health and reflection, asked for by our own client: as gRPC prescribes them. */
+/** Tests gRPC's standard health and reflection services with Doudou's own client. */
 @Timeout(60)
 class GrpcServicesTest {
 
-    /** The members that are asked for here, of the messages in health.proto. */
+    /** The messages of health.proto, with only the fields that these tests use. */
     private static final ServiceShapes HEALTH =
             ServiceShapes.of("grpc.health.v1")
                     .constants("Status", "UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN")
@@ -47,7 +47,7 @@ class GrpcServicesTest {
                     .procedure("Health.Watch", "Request", "Response")
                     .build();
 
-    /** Questions by name, and answers as the bytes that they are, of reflection.proto. */
+    /** The messages of reflection.proto; nested responses are left as raw bytes. */
     private static final ServiceShapes REFLECTION =
             ServiceShapes.of("grpc.reflection.v1")
                     .record("Question")

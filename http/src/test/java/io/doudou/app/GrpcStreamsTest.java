@@ -127,7 +127,7 @@ class GrpcStreamsTest {
         return Response.items(request, TEXTS, numbers);
     }
 
-    /** Long words until somebody stops it. */
+    /** Streams long words until the stream is closed. */
     private Response flood(Request request) {
         Source<Map<String, String>> words =
                 Source.from(
@@ -308,7 +308,7 @@ class GrpcStreamsTest {
         left.await();
     }
 
-    /** Nobody reads, and windows are full: other calls on the same connection go on meanwhile. */
+    /** Checks that an unread stream stalls its producer, but not other calls on the connection. */
     private void expectStandstill() {
         for (int i = 0; i < 500; i++) {
             expectAnotherCall();

@@ -22,8 +22,8 @@ final class HangingProgram {
     private HangingProgram() {}
 
     /**
-     * @param arguments what hangs when the program stops, {@code task}, {@code hook} or nothing;
-     *     then settings
+     * @param arguments the part that hangs at shutdown ({@code task}, {@code hook} or none), then
+     *     settings
      */
     public static void main(String[] arguments) {
         var settings = List.of(arguments).subList(1, arguments.length).toArray(String[]::new);

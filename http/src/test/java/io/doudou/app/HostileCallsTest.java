@@ -246,7 +246,7 @@ class HostileCallsTest {
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
         } catch (IOException reset) {
-            // The system answers bytes that are no longer read with a reset.
+            // The operating system resets a connection that is closed with unread bytes.
         }
     }
 

@@ -70,7 +70,7 @@ class HostileGrpcNodeTest {
         }
     }
 
-    /** Status 200 is entry 8 of the table that both sides know (RFC 7541, appendix A). */
+    /** Status 200 is entry 8 of HPACK's static table (RFC 7541, appendix A). */
     private static void answer(RawNode.Line line, int stream, Reply reply) throws IOException {
         var head = new byte[] {(byte) 0x88};
         line.say(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head).bytes());
@@ -84,7 +84,7 @@ class HostileGrpcNodeTest {
         }
     }
 
-    /** Fields that are not indexed (RFC 7541, 6.2.2). */
+    /** Encodes headers as literals that are not indexed (RFC 7541, 6.2.2). */
     private static byte[] literals(String... fields) {
         var block = new ByteArrayOutputStream();
         for (int i = 0; i < fields.length; i += 2) {

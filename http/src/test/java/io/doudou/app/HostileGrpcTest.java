@@ -115,7 +115,7 @@ class HostileGrpcTest {
         client.frame(RawHttp2.DATA, flags, 1, bytes);
     }
 
-    /** The status stands in the last headers, as a literal: it is the first of its connection. */
+    /** Expects the status in the trailers, as a literal because HPACK has not indexed it yet. */
     private void expectStatus(int code) throws IOException {
         var text = Integer.toString(code);
         var field = "grpc-status" + (char) text.length() + text;

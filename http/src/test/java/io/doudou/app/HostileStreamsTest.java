@@ -31,7 +31,7 @@ class HostileStreamsTest {
     private static final String GOOD =
             "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n7";
 
-    /** Reads all numbers of a node that first says one, then this, and then leaves. */
+    /** Reads all numbers from a node that sends a valid one, then these bytes, and closes. */
     private static void read(String said) throws IOException {
         try (var node =
                         new RawNode(

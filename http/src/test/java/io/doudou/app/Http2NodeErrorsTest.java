@@ -25,7 +25,7 @@ class Http2NodeErrorsTest {
 
     private final CompletableFuture<Frame> heard = new CompletableFuture<>();
 
-    /** Opens a window by nothing when a request is complete. */
+    /** Sends an illegal WINDOW_UPDATE of 0 when a request is complete. */
     private void converse(RawNode.Line line, boolean isOfStream) throws IOException {
         line.in().readNBytes(RawHttp2.PREFACE.length());
         line.say(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());

@@ -12,7 +12,7 @@ final class LocalSettings {
 
     private LocalSettings() {}
 
-    /** These, as if they stood in the environment. */
+    /** Settings with these environment variables. */
     static Settings of(Map<String, String> environment) {
         var chosen = Settings.load(new String[0], environment, Path.of("no-such-folder"));
         return TestedThreads.in(chosen)

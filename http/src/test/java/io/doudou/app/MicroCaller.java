@@ -36,7 +36,7 @@ final class MicroCaller implements AutoCloseable {
         say("Content-Length: " + bytes + "\r\n", message);
     }
 
-    /** Its end is a message in chunks without any. */
+    /** Ends the stream with an EOS message that has an empty chunked body. */
     void end() throws IOException {
         say("Micro-Error: EOS\r\nTransfer-Encoding: chunked\r\n", "0\r\n\r\n");
     }

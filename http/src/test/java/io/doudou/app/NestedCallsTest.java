@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** A service whose calls need further calls to itself survives that they use up its connections. */
+/** A service that calls itself recovers after nested calls have used up its connections. */
 @Timeout(60)
 class NestedCallsTest {
 

@@ -42,13 +42,13 @@ record NodeKeys(Path certificate, Path key, KeyStore store) {
         }
     }
 
-    /** Those of 127.0.0.1, which all tests share, because making them takes half a second. */
+    /** The keys for 127.0.0.1, shared by all tests because creating them takes half a second. */
     static NodeKeys local() {
         return Local.KEYS;
     }
 
     /**
-     * Has the JDK make them in a folder.
+     * Creates a key and a certificate in a directory, with the JDK's keytool.
      *
      * @param names such as {@code dns:localhost,ip:127.0.0.1}
      */
@@ -91,7 +91,7 @@ record NodeKeys(Path certificate, Path key, KeyStore store) {
                 store);
     }
 
-    /** For a server that proves with them who it is. */
+    /** The TLS context for a server with this certificate. */
     SSLContext context() throws GeneralSecurityException {
         var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store, PASSWORD);

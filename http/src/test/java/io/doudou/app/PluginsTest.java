@@ -154,7 +154,7 @@ class PluginsTest {
                                 .procedure("Echo.Say", Passing.BODY));
     }
 
-    /** Over another transport than HTTP a call has no address that it came from. */
+    /** A call over a transport other than HTTP has no remote address. */
     private static Response say(Request request, String carrier) {
         var input = Input.of(request);
         var text = input.body("text", TEXT);

@@ -111,7 +111,7 @@ class ProgramTest {
         var address = address(process);
         var slow = get(address + "/slow");
         get(address + "/entered").get();
-        // The method of the process itself would close the input, too.
+        // Process.destroy() would close the input, too.
         process.toHandle().destroy();
         awaitRefusal(address);
         assertThat(process.isAlive()).isTrue();

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /** A service for a process of its own that sends large files, and takes others. */
 final class ProgramWithFiles {
 
-    /** More than the buffers of the system take on both sides. */
+    /** More than the socket buffers of both sides hold. */
     static final long LARGE = 16 << 20;
 
     private ProgramWithFiles() {}

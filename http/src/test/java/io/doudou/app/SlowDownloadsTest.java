@@ -39,18 +39,18 @@ class SlowDownloadsTest {
 
     private static final String MEMORY = "-Xmx" + System.getProperty("memory", "160m");
 
-    /** A handshake takes longer than all the rest. */
+    /** Fewer, because TLS handshakes take most of the time. */
     private static final int STALLED_OVER_TLS = 200;
 
     private static final String MEMORY_FOR_TLS = "-Xmx64m";
 
-    /** The first stage of the JIT does not know the processor's instructions for encryption. */
+    /** Enables C2, because the first JIT tier has no intrinsics for encryption. */
     private static final String ENCRYPTS_FAST = "-XX:TieredStopAtLevel=4";
 
     private static final int STREAMS = 90;
     private static final int RECEIVE_BUFFER_BYTES = 4 << 10;
 
-    /** Nothing can be read of a record of TLS before all of it is there. */
+    /** A TLS record can be read only when all of it has arrived. */
     private static final int RECEIVE_BUFFER_BYTES_OF_TLS = 64 << 10;
 
     private static final int PATIENCE_MILLIS = 30_000;
@@ -111,7 +111,7 @@ class SlowDownloadsTest {
             assertThat(head(asking(address, slow, "/large"))).as("client %d", i).isEqualTo(GOOD);
         }
         assertThat(head(asking(address, sockets.createSocket(), "/small"))).isEqualTo(GOOD);
-        // More than was on its way when it stopped.
+        // Reads more than was buffered when this client stalled.
         first.getInputStream().skipNBytes(ProgramWithFiles.LARGE / 2);
     }
 

@@ -90,7 +90,7 @@ class SocketNodesTest {
                 request, TEXT, Input.of(request).items("texts", TEXT).map(SocketNodesTest::told));
     }
 
-    /** Says who answers. */
+    /** Appends the process id, which identifies the responding node. */
     private static String told(String text) {
         return text + " " + ProcessHandle.current().pid();
     }

@@ -39,7 +39,7 @@ final class StartedPrograms implements AutoCloseable {
     }
 
     /**
-     * @param place makes of a command one that runs where the programs belong
+     * @param place wraps the command that starts a program
      * @param options of the JVM
      */
     StartedPrograms(Path folder, UnaryOperator<List<String>> place, String... options) {
@@ -57,7 +57,7 @@ final class StartedPrograms implements AutoCloseable {
             throws IOException {
         var command = new ArrayList<String>();
         if (System.getProperty("os.name").equals("Linux")) {
-            // A build in the background hands on that SIGINT is ignored, and the JVM keeps to that.
+            // A background build inherits an ignored SIGINT, and the JVM would keep ignoring it.
             command.addAll(List.of("env", "--default-signal=INT"));
         }
         command.addAll(JAVA.command(program, options));

@@ -56,7 +56,7 @@ class StreamEndsTest {
     private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final String LARGE = "x".repeat(1 << 10);
 
-    /** What kernels on both sides may buffer, and we; a stream without bounds makes far more. */
+    /** A bound for all kernel and framework buffers; an unbounded stream produces far more. */
     private static final long BUFFERED_MAX = 64 << 20;
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
@@ -196,7 +196,7 @@ class StreamEndsTest {
         }
     }
 
-    /** Does not come to its first value. */
+    /** Blocks before its first value, until it is interrupted. */
     private Response think(Request request) throws InterruptedException {
         try {
             new CountDownLatch(1).await();
@@ -345,7 +345,7 @@ class StreamEndsTest {
                         + "Content-Length: 2\r\n\r\n{}"
             })
     void aPeerThatStopsReadingEndsTheProducerAndCostsNoMemory(String request) throws Exception {
-        // Signs of life, every 100 ms, must not count as something that the peer has taken.
+        // Keep-alive lines, sent every 100 ms, must not count as progress of the peer.
         var service = service(Map.of("GDD_WRITE_TIMEOUT", "400ms", "GDD_IDLE_TIMEOUT", "400ms"));
         try (var socket = new Socket("127.0.0.1", URI.create(service.address()).getPort())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

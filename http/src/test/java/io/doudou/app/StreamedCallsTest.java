@@ -207,7 +207,7 @@ class StreamedCallsTest {
         return Response.items(request, NUMBER, numbers);
     }
 
-    /** Gives its request id once and then nothing; tells when it is closed. */
+    /** Streams its request id once and then nothing; reports when it is closed. */
     private static Response endless(Request request) {
         var name = Input.of(request).query("name").required(Scalar.STRING);
         var never = new CountDownLatch(1);
@@ -263,7 +263,7 @@ class StreamedCallsTest {
     /** Waits until the source of that name is closed. */
     private static void awaitClosed(String name) throws InterruptedException {
         while (!CLOSED.take().equals(name)) {
-            // Another test's.
+            // That source belongs to another test.
         }
     }
 

@@ -23,7 +23,7 @@ public final class Digits implements Codec {
     public static final JsonCodec<Double> NUMBER =
             JsonCodec.of(JsonReader::doubleValue, JsonWriter::value);
 
-    /** Those of {@code Doubler.Double}, which takes a number and gives one. */
+    /** The message descriptors of {@code Doubler.Double}, which takes and returns a number. */
     public static final ServiceShapes SHAPES =
             ServiceShapes.of("doubler")
                     .value("Number")
@@ -31,12 +31,12 @@ public final class Digits implements Codec {
                     .procedure("Doubler.Double", "Number", "Number")
                     .build();
 
-    /** Of more this encoding knows nothing. */
+    /** The most digits that this encoding supports. */
     private static final int DIGITS_MAX = 9;
 
     private final List<String> detours = new ArrayList<>();
 
-    /** What was done by way of JSON. */
+    /** The conversions that went through JSON. */
     public List<String> detours() {
         return detours;
     }
@@ -51,7 +51,7 @@ public final class Digits implements Codec {
         return "digits";
     }
 
-    /** The type of protobuf, which is what calls of gRPC ask for. */
+    /** The media type of protobuf, which gRPC calls request. */
     @Override
     public List<String> contentTypes() {
         return List.of("application/protobuf");

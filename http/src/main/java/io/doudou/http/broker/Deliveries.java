@@ -106,8 +106,8 @@ public final class Deliveries implements RequestProtocols {
     }
 
     /**
-     * After this response, Doudou publishers try another member of the queue; those of go-micro
-     * ignore the response.
+     * Logs and refuses a message. After a 404 or 503, Doudou publishers try another member of the
+     * queue; those of go-micro ignore the response.
      */
     private static Response dropped(int status, String id, String reason) {
         var level = status == 500 ? Level.WARNING : Level.INFO;

@@ -117,7 +117,7 @@ final class QueueSender {
                     yield false;
                 }
                 case TIMED_OUT -> throw new Unknown(posted.refusal(member, TIMED_OUT));
-                // Any other status means that it received the message and gave it up itself.
+                // Any other status counts as taken: 200, or 500 for a dead letter.
                 default -> true;
             };
         } catch (Unreachable | Unknown lost) {

@@ -24,7 +24,7 @@ public record AccessLine(
         return new AccessLine(request.remoteAddress(), request.method(), url, status, bytes, nanos);
     }
 
-    /** The path is decoded: what would break the line is encoded again. */
+    /** The path is already decoded, so its control characters are percent-encoded again. */
     private static String url(Request request, Set<String> secrets) {
         var path = request.path();
         var url = new StringBuilder(path.length() + request.query().length() + 1);
@@ -78,7 +78,7 @@ public record AccessLine(
         return line.indexOf('{') < 0 ? line : line.replace("{", "%7B");
     }
 
-    /** With three decimals. */
+    /** The duration in milliseconds, with three decimals. */
     public String millis() {
         var micros = Long.toString(nanos / 1_000 % 1_000);
         return nanos / 1_000_000 + "." + "0".repeat(3 - micros.length()) + micros;

@@ -78,7 +78,7 @@ public final class Cors implements Filter {
                 && request.headers().first("Access-Control-Request-Method").isPresent();
     }
 
-    /** The verbs are those that the server itself has found for the path. */
+    /** Responds to a preflight with the methods in the server's {@code Allow} header. */
     private Response preflight(Request request, Response response) {
         var allow = response.headers().first("Allow");
         if (allow.isEmpty()) {

@@ -51,7 +51,7 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
             throw new Fault(
                     415,
                     UNSUPPORTED,
-                    "The body may be compressed with gzip only, but is with " + coding + ".");
+                    "The body may be compressed with gzip only, not with " + coding + ".");
         }
         return switch (request.body()) {
             case Body.None _ -> next.handle(request);
@@ -157,7 +157,7 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
                 }
                 return in.read(into, from, length);
             } catch (java.util.zip.ZipException | java.io.EOFException broken) {
-                throw new Fault(400, "body.malformed", "The body is no complete gzip.");
+                throw new Fault(400, "body.malformed", "The body is not valid gzip.");
             }
         }
 

@@ -42,7 +42,8 @@ public final class RateLimit {
      * The remaining allowance of one sender.
      *
      * @param left how many requests may follow at once; negative when this one exceeded the limit
-     * @param waitNanos until one more may come
+     * @param waitNanos until the next request is allowed, if exceeded; else until the allowance is
+     *     full again
      */
     public record Left(RateLimit limit, int left, long waitNanos) {
 
@@ -52,7 +53,7 @@ public final class RateLimit {
 
         /**
          * Adds the rate-limit headers (draft-ietf-httpapi-ratelimit-headers) to a response, and
-         * {@code Retry-After} if the limit was exceeded.
+         * {@code Retry-After} if its status is 429.
          */
         public Response in(Response response) {
             var seconds = Math.max(1, Math.ceilDiv(waitNanos, 1_000_000_000L));

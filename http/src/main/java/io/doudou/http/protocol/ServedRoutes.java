@@ -57,7 +57,7 @@ public final class ServedRoutes implements Served {
      *
      * @param protocol its name in settings
      * @param services the services under their names in the registry
-     * @param isReady whether the program has started and does not stop
+     * @param isReady whether the program has started and is not stopping
      */
     public ServedRoutes(
             String protocol,

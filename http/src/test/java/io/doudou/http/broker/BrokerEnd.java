@@ -49,7 +49,7 @@ final class BrokerEnd implements Broker {
         return server.address();
     }
 
-    /** Ends it as a kill would: nothing is taken back, and connections break. */
+    /** Simulates a kill: nothing is deregistered, and connections break. */
     void kill() {
         server.close();
         clients.close();

@@ -31,7 +31,7 @@ class HttpBrokerContractTest extends BrokerContract {
         return promise != Promise.DURABLE_QUEUES;
     }
 
-    /** The registry tells of a subscription a moment later. */
+    /** The registry reports a subscription with a short delay. */
     @Override
     protected void subscribed(String topic) {
         var own = subscribing.broker.own(topic);

@@ -58,7 +58,7 @@ class HostileNodeTest extends RawNodeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // No status line, a wrong version, a status that is none.
+                // No status line, a wrong version, an invalid status.
                 "<html>\r\n\r\n",
                 "SSH-2.0-OpenSSH_9.2\r\n\r\n",
                 "\r\nHTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n",
@@ -77,7 +77,7 @@ class HostileNodeTest extends RawNodeTest {
                 "HTTP/1.1 200 OK\r\nA: b\r\n folded\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 200 OK\r\n: b\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nA: b\u0000c\r\nContent-Length: 0\r\n\r\n",
-                // Lengths that contradict each other or are none.
+                // Conflicting or invalid lengths.
                 "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 1\r\n\r\n1",
                 "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n1",
                 "HTTP/1.1 200 OK\r\nContent-Length: 1, 1\r\n\r\n1",
@@ -92,7 +92,7 @@ class HostileNodeTest extends RawNodeTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n"
                         + "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
                 "HTTP/1.0 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
-                // Chunks that are none.
+                // Invalid chunks.
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-1\r\n",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nffffffffffffffff\r\n",

@@ -63,7 +63,7 @@ class HttpNodeClientTest extends RawNodeTest {
         assertThat(node.connections()).isEqualTo(1);
     }
 
-    /** A node that closes an unused connection says 408, also to a request that crosses it. */
+    /** A node sends 408 when it closes an idle connection, even if a request is on its way. */
     @Test
     void aPostThatANodeHasNotReadIsSentOnAnotherConnection() throws IOException {
         var unread =
@@ -106,7 +106,7 @@ class HttpNodeClientTest extends RawNodeTest {
         assertThat(node.connections()).isEqualTo(2);
     }
 
-    /** The clock of the machine, some seconds later. */
+    /** The system clock plus an adjustable number of seconds. */
     private static final class PutForward implements Ticker {
         private volatile int seconds;
 
@@ -211,7 +211,7 @@ class HttpNodeClientTest extends RawNodeTest {
                 .hasMessageContaining("before a response came");
     }
 
-    /** Starts a node that says this to the first request of each connection, and closes it. */
+    /** Starts a node that sends this response once on each connection, and closes it. */
     private void respondOnce(String response) throws IOException {
         converse(
                 line -> {

@@ -100,7 +100,7 @@ class LiveRegistryTest {
         };
     }
 
-    /** Asks until exactly these answer within so many calls in a row; the watch takes a moment. */
+    /** Calls until exactly these nodes respond, because the watch takes a moment. */
     private void awaitAnswersFrom(String... names) {
         awaitAnswers("GET", names);
     }
@@ -188,7 +188,7 @@ class LiveRegistryTest {
                         line -> {
                             line.request();
                             left.countDown();
-                            // Nothing is said, and the connection ends with the node.
+                            // Sends no response; the connection ends with the node.
                             left.await();
                         }));
         announce("b", Map.of());

@@ -77,7 +77,7 @@ class LostNodeTest {
         return RawNode.saying(RawNode.ok(name));
     }
 
-    /** A node on which requests arrive and nothing is said. */
+    /** A node that receives requests and never responds. */
     private static RawNode stopped(Semaphore asked) throws IOException {
         return new RawNode(
                 line -> {

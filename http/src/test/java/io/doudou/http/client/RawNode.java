@@ -102,7 +102,7 @@ public final class RawNode implements AutoCloseable {
                 connections.incrementAndGet();
                 sockets.add(socket);
                 if (server.isClosed()) {
-                    // close() may have gone through the sockets before this one was among them.
+                    // close() may have run before this socket was added.
                     socket.close();
                 }
                 Thread.ofVirtual().start(() -> converse(socket));

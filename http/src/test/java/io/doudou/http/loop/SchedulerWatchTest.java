@@ -39,7 +39,7 @@ class SchedulerWatchTest {
 
     @Test
     void handlersGetPlatformThreadsUntilTheseComputeToo() throws Exception {
-        // The first ones use all virtual threads, and the next wait until the lack is noticed.
+        // The first handlers occupy all carrier threads; later ones wait until that is noticed.
         BlockingQueue<Boolean> begun = new LinkedBlockingQueue<>();
         var isVirtual = true;
         while (isVirtual) {

@@ -26,10 +26,7 @@ public final class TestedThreads {
         return Engine.start(ENVIRONMENT.get(Sockets.KIND));
     }
 
-    /**
-     * Threads for handlers of a server that can have no more of them than there are cores, and
-     * {@code platform} others.
-     */
+    /** Handler threads with one carrier thread per core, and {@code platform} platform threads. */
     public static HandlerThreads few(int platform) throws InterruptedException {
         awaitEndOfWatch();
         var ticker = Ticker.system();

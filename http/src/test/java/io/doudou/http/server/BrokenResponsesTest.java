@@ -35,7 +35,7 @@ class BrokenResponsesTest {
 
     private static RunningServer server;
 
-    /** What may be wrong with a body, and what the log says of it. */
+    /** The ways in which a body can fail, each with its log message. */
     enum Flaw {
         ERROR("cannot go on"),
         EXCEPTION("the disk is gone"),

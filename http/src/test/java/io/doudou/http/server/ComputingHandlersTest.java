@@ -146,7 +146,7 @@ class ComputingHandlersTest {
         }
     }
 
-    /** The first handler seems to compute for two seconds, the others do. */
+    /** The first handler only advances the clock by two seconds; the others really compute. */
     private Response computeFrom(ManualTicker clock, Request request) {
         if (clock.nanos() == 0) {
             clock.advance(Duration.ofSeconds(2));

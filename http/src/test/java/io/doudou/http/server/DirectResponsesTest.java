@@ -42,7 +42,7 @@ class DirectResponsesTest {
             for (int i = 0; i < 100; i++) {
                 client.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
                 begun.acquire();
-                // Whether the loop reads the next request before or after the response is chance.
+                // The loop may read the next request before or after the response is sent.
                 mayEnd.release();
                 client.send("GET /quick HTTP/1.1\r\nHost: x\r\n\r\n");
                 assertThat(client.answer().text()).isEqualTo("slow");

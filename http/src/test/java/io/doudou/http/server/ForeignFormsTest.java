@@ -145,14 +145,14 @@ class ForeignFormsTest {
         var text = bytes(part.formatted("ids", "") + "--XX--\r\n");
         assertThat(post("/form", type, text).text()).startsWith("[7] ");
         var file = bytes(part.formatted("ids", "; filename=\"a\"") + "--XX--\r\n");
-        assertThat(post("/form", type, file).text()).contains("must be a text and no file");
+        assertThat(post("/form", type, file).text()).contains("must be text, not a file");
     }
 
     @Test
     void aFieldThatIsLeftEmptyIsAbsentUnlessItIsAText() throws IOException {
         assertThat(get("color=&min=&text=")).isEqualTo("[] null null  null 0");
         assertThat(get("color=BLUE")).contains("must be one of RED, GREEN");
-        // A list of one wrong value is no empty list, which may mean all.
+        // This is one invalid value, not an empty list, which could mean "all".
         assertThat(get("ids=")).contains("must be a whole number");
     }
 
@@ -190,6 +190,6 @@ class ForeignFormsTest {
         var gzip = "Content-Type: application/json\r\nContent-Encoding: gzip\r\n";
         assertThat(post("/raw", gzip, bytes("{}")).status()).isEqualTo(400);
         var half = Arrays.copyOf(gzip(bytes("{\"id\":1}")), 15);
-        assertThat(post("/raw", gzip, half).text()).contains("no complete gzip");
+        assertThat(post("/raw", gzip, half).text()).contains("not valid gzip");
     }
 }

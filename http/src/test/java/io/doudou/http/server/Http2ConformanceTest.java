@@ -46,9 +46,9 @@ class Http2ConformanceTest {
     private static final int CASES = 145;
 
     /**
-     * A port without TLS serves HTTP/1, too, and answers in that what does not begin like HTTP/2:
-     * "A GOAWAY frame MAY be omitted in this case, since an invalid preface indicates that the peer
-     * is not using HTTP/2" (RFC 9113, 3.4).
+     * A port without TLS serves HTTP/1, too, and responds in HTTP/1 to an invalid preface: "A
+     * GOAWAY frame MAY be omitted in this case, since an invalid preface indicates that the peer is
+     * not using HTTP/2" (RFC 9113, 3.4).
      */
     private static final String OTHER_PROTOCOL = "http2/3.5 Sends invalid connection preface";
 
@@ -59,7 +59,7 @@ class Http2ConformanceTest {
 
     @TempDir static Path folder;
 
-    // Both runs go on at a time: they wait more than they compute.
+    // Both runs are concurrent, because they mostly wait.
     private static Run plain;
     private static Run secure;
 

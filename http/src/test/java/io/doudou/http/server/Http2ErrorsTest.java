@@ -56,7 +56,7 @@ class Http2ErrorsTest {
         return Route.of(name, method, path, r -> RunningServer.text("hello"));
     }
 
-    /** It is so large that it has begun when the server notices what is wrong. */
+    /** A download so large that its headers are sent before the server notices the failure. */
     private static Route broken(String name, String path, InputStream body) {
         var size = OptionalLong.of(100_000);
         var file = new Download("x", "application/octet-stream", size, body);

@@ -33,7 +33,7 @@ class Http2SlowReadersTest {
     private static final int PING = 6;
     private static final int WINDOW_UPDATE = 8;
 
-    /** What a client may send on a stream at first, and in one frame. */
+    /** The initial flow-control window of a stream, and the size of one frame. */
     private static final int WINDOW = (64 << 10) - 1;
 
     private static final int PIECE = 16 << 10;
@@ -51,7 +51,7 @@ class Http2SlowReadersTest {
     void aStalledStreamHoldsAtMost16Kilobytes() throws IOException {
         var clients = new ArrayList<RawHttp2>();
         try (var server = RunningServer.of(download())) {
-            // The first ones also cost what all share, such as pools of buffers.
+            // The first clients also allocate shared memory, such as buffer pools.
             stall(server, clients);
             var before = UsedMemory.onceSettled(produced);
             stall(server, clients);
@@ -77,7 +77,7 @@ class Http2SlowReadersTest {
         }
     }
 
-    /** How much is sent on each stream before its client wants more. */
+    /** Sets the client's initial flow-control window for streams. */
     private static void windows(RawHttp2 client, int bytes) throws IOException {
         var initialWindowSize = "0004" + HexFormat.of().toHexDigits(bytes);
         client.frame(RawHttp2.SETTINGS, 0, 0, HexFormat.of().parseHex(initialWindowSize));
@@ -152,7 +152,7 @@ class Http2SlowReadersTest {
             assertThat(second.next(RawHttp2.RST_STREAM).code())
                     .isEqualTo(Http2Error.REFUSED_STREAM.code());
             waiting.countDown();
-            // The responses come in any order. Without the first one this ends with a timeout.
+            // The responses come in any order. This times out if stream 1 gets none.
             var answered = second.next(RawHttp2.HEADERS).stream();
             while (answered != 1) {
                 answered = second.next(RawHttp2.HEADERS).stream();

@@ -45,7 +45,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** HTTP/2 with and without TLS: what works, and what a hostile client may try. */
+/** Tests HTTP/2 with and without TLS, including hostile clients. */
 class Http2Test {
 
     private static final byte[] LARGE = new byte[3 << 20];

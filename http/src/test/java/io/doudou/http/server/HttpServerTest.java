@@ -99,7 +99,7 @@ class HttpServerTest {
         try (var lines = new LogLines(Http1Connection.class);
                 var other = RunningServer.of();
                 var client = other.connect()) {
-            other.server.answerWith(other.parts.with(null)); // Nothing can look for a route.
+            other.server.answerWith(other.parts.with(null)); // Makes routing throw.
             client.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(client.isClosed()).isTrue();
 

@@ -26,7 +26,7 @@ final class RawClient implements AutoCloseable {
         in = socket.getInputStream();
     }
 
-    /** One answer; header names in lower case, repeated ones joined. */
+    /** One response; header names in lower case, repeated ones joined. */
     record Answer(int status, String statusLine, Map<String, String> headers, byte[] body) {
         String text() {
             return new String(body, StandardCharsets.UTF_8);
@@ -66,12 +66,12 @@ final class RawClient implements AutoCloseable {
         return send(bytes).answer();
     }
 
-    /** The next answer to anything but HEAD. */
+    /** Reads the next response to any method but HEAD. */
     Answer answer() throws IOException {
         return answer(true);
     }
 
-    /** The next answer, which has no body whatever its headers say. */
+    /** Reads the next response without a body, as for HEAD. */
     Answer head() throws IOException {
         return answer(false);
     }
@@ -138,7 +138,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Whether the server closes a connection without a request, and says that it read none. */
+    /** Whether the server responds with 408 and closes the connection. */
     boolean isDismissed() throws IOException {
         return answer().status() == 408 && isClosed();
     }

@@ -9,10 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A client that writes HTTP/2 frames byte by byte (RFC 9113, 4.1), without a code table for
- * headers.
- */
+/** A client that writes HTTP/2 frames byte by byte (RFC 9113, 4.1), without HPACK's tables. */
 public final class RawHttp2 implements AutoCloseable {
 
     public static final int DATA = 0;
@@ -25,7 +22,7 @@ public final class RawHttp2 implements AutoCloseable {
     public static final int END_HEADERS = 4;
     public static final int ACK = 1;
 
-    /** What a client says first (RFC 9113, 3.4). */
+    /** The client's connection preface (RFC 9113, 3.4). */
     public static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
     private final RawClient client;

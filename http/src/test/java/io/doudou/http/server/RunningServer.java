@@ -56,7 +56,7 @@ public final class RunningServer implements AutoCloseable {
                 .with(HttpOptions.PORT, 0);
     }
 
-    /** Whose handlers run on {@code threads}. */
+    /** A server whose handlers run on {@code threads}. */
     static RunningServer on(HandlerThreads threads, Route... routes) throws IOException {
         return new RunningServer(
                 local(Settings.none()),
@@ -78,7 +78,7 @@ public final class RunningServer implements AutoCloseable {
         return of(Settings.none(), routes);
     }
 
-    /** Whose error responses have the given form. */
+    /** A server whose error responses have the given format. */
     static RunningServer of(ErrorForm<?> form, Route... routes) throws IOException {
         return new RunningServer(
                 local(Settings.none()),
@@ -100,7 +100,7 @@ public final class RunningServer implements AutoCloseable {
         return running;
     }
 
-    /** The same with whatever finds requests of protocols. */
+    /** A server without routes, with custom protocol detection. */
     public static RunningServer speaking(Function<HandlerThreads, RequestProtocols> protocols)
             throws IOException {
         var running = of();

@@ -31,14 +31,14 @@ import java.util.concurrent.atomic.LongAdder;
 @Isolated("measures how much memory is used")
 class SlowReadersTest {
 
-    /** More than the buffers of the system take on both sides. */
+    /** More than the socket buffers of both sides hold. */
     private static final long LARGE = 16 << 20;
 
     private static final int CLIENTS = 100;
 
     private static final long HELD_MAX = 16 << 10;
 
-    /** What is read from a body at least before its client is taken to be stalled. */
+    /** The fewest bytes that are read from a body before its client counts as stalled. */
     private static final long PRODUCED_MIN = 64 << 10;
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -50,7 +50,7 @@ class SlowReadersTest {
     void aStalledDownloadHoldsAtMost16Kilobytes() throws IOException {
         var clients = new ArrayList<SocketChannel>();
         try (var server = RunningServer.of(download("/large"))) {
-            // The first ones also cost what all share, such as pools of buffers.
+            // The first clients also allocate shared memory, such as buffer pools.
             stall(server, CLIENTS / 2, clients);
             var before = usedMemory();
             stall(server, CLIENTS, clients);
@@ -83,7 +83,7 @@ class SlowReadersTest {
         return client;
     }
 
-    /** For each client, once the buffers of the system have taken what they can. */
+    /** The memory held per client, once the socket buffers are full. */
     private static long held(long before) {
         var end = System.nanoTime() + PATIENCE.toNanos();
         long held;

@@ -354,7 +354,7 @@ class StreamingTest {
         }
     }
 
-    /** Which of three connections gets the last memory is else a matter of chance. */
+    /** Waits for the reservation; otherwise any of three connections could get the last memory. */
     private static void awaitTaken(RunningServer server, long bytes) {
         while (server.parts.bodies().taken() < bytes) {
             Thread.onSpinWait();

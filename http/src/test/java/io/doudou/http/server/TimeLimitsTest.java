@@ -64,13 +64,13 @@ class TimeLimitsTest {
                 assertThat(answer.status()).isEqualTo(504);
                 assertThat(System.nanoTime() - sent).isGreaterThanOrEqualTo(limit.toNanos());
             }
-            // Regular rounds alone, two in a second, would take twice as long.
+            // With only the periodic check, twice a second, this would take twice as long.
             assertThat(Duration.ofNanos(System.nanoTime() - begin))
                     .isLessThan(Duration.ofSeconds(5));
         }
     }
 
-    /** A clock that stands until it is moved. */
+    /** A clock that only the test advances. */
     private record AtomicTicker(AtomicLong time) implements Ticker {
         @Override
         public long nanos() {

@@ -10,7 +10,7 @@ final class UsedMemory {
     private UsedMemory() {}
 
     /**
-     * Bytes in use, once no response goes on any more.
+     * Bytes in use, once all responses have stalled or ended.
      *
      * @param produced bytes that were read from all bodies of responses
      */

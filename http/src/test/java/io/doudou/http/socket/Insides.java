@@ -21,7 +21,7 @@ public final class Insides {
     }
 
     /**
-     * Runs {@code told} when a connection that is not in use can carry no further request.
+     * Runs {@code told} when an idle connection can no longer be used for requests.
      *
      * @param endNanos how long to wait for the connection
      */

@@ -19,7 +19,7 @@ class SubscribersTest {
         return Service.of("micro.http.broker", List.of(node));
     }
 
-    /** All topics have one name in the registry, and others may answer before. */
+    /** All topics share one service name, and subscribers of other topics may respond first. */
     @Test
     void theFirstMessageIsForSubscribersOfItsTopicWhoeverAnswersBefore() {
         var registry =
