@@ -2,7 +2,7 @@
  * Encodings other than JSON: protobuf, MessagePack and raw bytes, each as a {@link
  * io.doudou.codec.Codec}; and protobuf's JSON mapping, which programs in Go send.
  *
- * <p>They are parsed by hand, because messages may be hostile, and because they are converted to JSON
+ * <p>The parsers are our own, as messages may be hostile, and because they are converted to JSON
  * without intermediate objects. Java objects are read from usual protobuf messages and written to
  * them directly ({@code WireReader}, {@code WireWriter}). Sees {@code codec} and {@code fault}, and
  * the streaming API of Jackson. Begin with {@link io.doudou.codec.binary.Encodings}.
