@@ -48,7 +48,7 @@
       <artifactId>jakarta.validation-api</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Compared with what is written in protobuf. -->
+    <!-- The reference for the protobuf bytes in tests. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>

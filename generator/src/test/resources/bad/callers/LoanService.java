@@ -12,7 +12,7 @@ public interface LoanService {
     void deleteLoan(long book); // ! the list of roles is empty: name a role, or write @DenyAll
 
     @RolesAllowed("reader ")
-    void postLoan(long book); // ! no caller has the role "reader ": write its name alone
+    void postLoan(long book); // ! no caller has the role "reader ": check the spaces in it
 
     @PermitAll
     @DenyAll

@@ -29,7 +29,7 @@ public interface LimitService {
     void postRange(Range range);
 
     @Own
-    record Range(int min, int max) { // ! the constraint @Own at a type is not checked: write @AssertTrue at a method of the record
+    record Range(int min, int max) { // ! the constraint @Own on a type is not checked: write @AssertTrue on a method of the record
         @Min(1)
         static int smallest() { // ! a method with a constraint must be public and have no parameters
             return 1;

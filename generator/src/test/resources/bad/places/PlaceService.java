@@ -26,14 +26,14 @@ public interface PlaceService {
 
     void getMap(Map<String, String> map); // ! a GET has no body for map: serve the method with @Post
 
-    void getFile(Upload file); // ! a GET cannot carry the file file: serve the method with @Post
+    void getFile(Upload file); // ! a GET cannot upload the file file: serve the method with @Post
 
     void deleteDeep(
             Deep deep); // ! users does not fit into the query: serve the method with @Post
 
-    void postHeader(@Header("X-User") User user); // ! a header holds one text: write a text, a number, an enum
+    void postHeader(@Header("X-User") User user); // ! a header holds one value: use a string, number or enum
 
-    void getCookies(@Cookie List<String> cookies); // ! a cookie holds one text: write a text, a number, an enum
+    void getCookies(@Cookie List<String> cookies); // ! a cookie holds one value: use a string, number or enum
 
     @Get("/maybe/{id}")
     void maybe(@Nullable Long id); // ! a path variable is always present: make it non-nullable

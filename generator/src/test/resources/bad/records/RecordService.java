@@ -23,7 +23,7 @@ public interface RecordService {
     sealed interface Shape {}
 
     record Circle(
-            String type) // ! type says which record of Shape it is: rename the component
+            String type) // ! type is the discriminator of Shape: rename the component
             implements Shape {}
 
     record Outer(List<Inner> inner) {}

@@ -24,13 +24,13 @@ public interface RouteService {
     int other(String name); // ! GET /users/{name} is already the route of one: rename one of them or give it a path with @Get
 
     @Get("users")
-    int relative(); // ! the path users is not one: write a path such as @Get("/users/{id}")
+    int relative(); // ! the path users is invalid: write a path such as @Get("/users/{id}")
 
     @Put("/a//b")
-    int empty(); // ! the path /a//b is not one: write a path such as @Put("/users/{id}")
+    int empty(); // ! the path /a//b is invalid: write a path such as @Put("/users/{id}")
 
     @Delete("/a/{b")
-    int open(); // ! the path /a/{b is not one: write a path such as @Delete("/users/{id}")
+    int open(); // ! the path /a/{b is invalid: write a path such as @Delete("/users/{id}")
 
     @Post("/things/{id}")
     int unbound(int number); // ! no parameter has the name of the path variable {id}
@@ -42,7 +42,7 @@ public interface RouteService {
     void failing(); // ! @Status is for successes, 200 to 299: throw a Fault for others
 
     @Status(invalid = 500)
-    int refused(int id); // ! requests that are not valid have a status of 400 to 499
+    int refused(int id); // ! @Status(invalid = ...) must be 400 to 499
 
     @Status(204)
     int nothing(); // ! a 204 has no body: write void, or an Optional, which may be empty
@@ -60,7 +60,7 @@ public interface RouteService {
     @Post("/overloaded")
     int overloaded(int again); // ! a second method is called overloaded: rename it
 
-    int größe(); // ! the path /größe is not one: write a path such as @Post("/users/{id}")
+    int größe(); // ! the path /größe is invalid: write a path such as @Post("/users/{id}")
 
     <T> int generic(); // ! a route has no type parameters: write the types themselves
 

@@ -24,7 +24,7 @@ public interface StreamService {
 
     void getTexts(Source<String> texts); // ! a GET has no body for texts: serve the method with @Post
 
-    void postHeader(@Header("X-Texts") Source<String> texts); // ! a header holds one text: write a text, a number, an enum
+    void postHeader(@Header("X-Texts") Source<String> texts); // ! a header holds one value: use a string, number or enum
 
     void postLimited(
             @Size(max = 3) Source<String> texts); // ! @Size limits texts, lists, sets, arrays and maps only: remove it

@@ -67,7 +67,7 @@ public interface TypeService {
 
     record Marked(
             @JsonText String text, // ! @JsonText is for long, BigInteger and BigDecimal: remove it
-            Twice twice) {} // ! Twice has @IfUnknown at two constants: keep one of them
+            Twice twice) {} // ! Twice has @IfUnknown on two constants: keep one of them
 
     enum Twice {
         @IfUnknown
@@ -78,7 +78,7 @@ public interface TypeService {
 
     record Box<T>(T content) {}
 
-    record Growing<T>(@Nullable Growing<Box<T>> next) {} // ! this generic type expands without end: write it without
+    record Growing<T>(@Nullable Growing<Box<T>> next) {} // ! this generic type nests itself without end: simplify it
 
     class Mutable {}
 

@@ -38,8 +38,8 @@ import javax.tools.StandardLocation;
 /**
  * The annotation processor. Generates routes, a client, codecs and OpenAPI documents for each
  * {@code @Service} interface, publishers and listeners for each topic interface, and a DAO for each
- * {@code @Table} record. The output for a type depends only on that type and its field-number
- * files, so incremental builds may process just the changed interfaces.
+ * {@code @Table} record. The output for a type depends only on that type, the types that it uses
+ * and its field-number files, so incremental builds may process just the changed interfaces.
  */
 public final class DoudouProcessor extends AbstractProcessor {
 
@@ -54,7 +54,7 @@ public final class DoudouProcessor extends AbstractProcessor {
     /** The superclass of generated DAOs. If it is not on the class path, no DAO is generated. */
     private static final String DAO = "io.doudou.data.Dao";
 
-    /** Services that mention a type that did not exist yet; they are tried again each round. */
+    /** Types that refer to a type that is not generated yet; they are retried each round. */
     private final List<String> deferred = new ArrayList<>();
 
     /**
@@ -95,7 +95,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         return false;
     }
 
-    /** Finds the interfaces that are annotated or have annotated methods. */
+    /** The deferred types, and those that have one of our annotations or a method with one. */
     private Set<TypeElement> typesOf(
             Set<? extends TypeElement> annotations, RoundEnvironment round) {
         var types = new LinkedHashSet<TypeElement>();
@@ -197,7 +197,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
     }
 
-    /** Assigns the saved field numbers to the message descriptors; empty on a conflict. */
+    /** Assigns the saved field numbers; empty after reporting a conflict or an unreadable file. */
     private Optional<Shapes> numbered(JavaName name, Shapes shapes, TypeElement type) {
         try {
             var numbered = new NumberLocks(processingEnv.getFiler()).number(name, shapes);

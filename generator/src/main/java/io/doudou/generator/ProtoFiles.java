@@ -36,10 +36,10 @@ import javax.lang.model.util.Elements;
  */
 public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> problems) {
 
-    /** The file name suffix, appended to the interface name. */
+    /** The suffix of a {@code .proto} file, appended to the interface name. */
     public static final String SUFFIX = ".proto";
 
-    /** The file name suffix, appended to the interface name. */
+    /** The suffix of a field-number file, appended to the interface name. */
     public static final String LOCK_SUFFIX = NumberLock.SUFFIX;
 
     public ProtoFiles {
@@ -52,7 +52,7 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
      *
      * @param types all service and topic interfaces of one package
      * @param options the processor options, such as {@code doudou.case}
-     * @param locks the contents of the existing field-number files by name; empty if there are none
+     * @param locks returns the content of a field-number file by its name; empty if it is missing
      */
     public static ProtoFiles of(
             Elements elements,

@@ -39,7 +39,7 @@ final class UncheckedResults {
                     && !isSuppressed(service)) {
                 for (var name : constraints(method)) {
                     messager.printWarning(
-                            ("@%s at the result of %s is only documented, never checked:"
+                            ("@%s on the result of %s is only documented, never checked:"
                                             + " check it in the method, and write"
                                             + " @SuppressWarnings(%s) here")
                                     .formatted(name, method.getSimpleName(), SUPPRESSED),

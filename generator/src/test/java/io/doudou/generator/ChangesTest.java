@@ -31,7 +31,7 @@ class ChangesTest {
     private final Problems problems = new Problems();
 
     @BeforeAll
-    @SuppressWarnings("unchecked") // Codecs are for the package of the service only.
+    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     static void compile() throws Exception {
         var folder = Path.of("src/test/resources/good/changes");
         var loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
@@ -73,7 +73,7 @@ class ChangesTest {
                 .containsExactly("change.name", "change.owner", "change.code", "change.name");
     }
 
-    /** Other encodings leave out what is null. */
+    /** Other encodings omit null, so they cannot tell it from an absent value. */
     @Test
     void changesTravelOverHttpOnly() throws Exception {
         assertThat(Files.readString(output.resolve("changes/ThingServiceRoutes.java")))

@@ -52,7 +52,7 @@ class ClinicTest {
                 .satisfies(body -> List.of(parts).forEach(part -> assertThat(body).contains(part)));
     }
 
-    /** The contract was written down by hand, and knows nothing of the interface. */
+    /** The expected contract is written independently of the interface. */
     @Test
     void itsDocumentAndItsResponsesAreThoseOfTheContract() throws Exception {
         assertThat(Summary.of(output.resolve("clinic/ClinicService.openapi.json")))
@@ -61,7 +61,7 @@ class ClinicTest {
         var owner = ask("POST", "/owners", GEORGE);
         check(owner, 201, "\"id\":1", "\"telephone\":\"608555\"", "\"pets\":[]");
         assertThat(owner.headers().firstValue("Location")).contains(API + "/owners/1");
-        // A text for a number, null for a date that may be missing.
+        // A string in place of a number, and null for an optional date.
         var pet = "{\"name\":\"Leo\",\"birthDate\":null,\"type\":{\"id\":\"1\",\"name\":\"cat\"}}";
         check(ask("POST", "/owners/1/pets", pet), 201, "\"id\":2", "\"birthDate\":null");
         check(ask("GET", "/owners/1", ""), 200, "\"name\":\"Leo\"");

@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 /** A folder of sources compiled with the processor, under one of the two compilers. */
 record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path output) {
 
-    /** Under which compilers the processor must work. */
+    /** The compilers that the processor supports. */
     enum Compiler {
         JAVAC(ToolProvider.getSystemJavaCompiler(), "-Xlint:all,-serial,-processing", "-Werror"),
         ECLIPSE(new EclipseCompiler(), "-warn:-serial,warningToken", "-failOnWarning");
@@ -40,13 +40,15 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
         }
     }
 
-    /** Compiles all sources of {@code folder} and what the processor makes of them. */
+    /** Compiles all sources of {@code folder} and the sources generated from them. */
     static Compilation of(Compiler compiler, Path folder, Path output, List<String> options) {
         copyLocks(folder, output);
         return of(compiler, files(folder, ".java"), output, options);
     }
 
-    /** As builds do with resources. The folder has the name of its package. */
+    /**
+     * Copies field-number files as builds copy resources. The folder is named after its package.
+     */
     private static void copyLocks(Path folder, Path output) {
         try {
             for (var lock : files(folder, ProtoFiles.LOCK_SUFFIX)) {
@@ -94,7 +96,7 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
         return new Compilation(List.copyOf(diagnostics.getDiagnostics()), output);
     }
 
-    /** What the compiler complained about, one line for each: {@code Name.java:12 the message}. */
+    /** The compiler's diagnostics, one line each: {@code Name.java:12 the message}. */
     List<String> problems() {
         return diagnostics.stream()
                 .filter(each -> each.getKind() != Diagnostic.Kind.NOTE)
@@ -103,7 +105,7 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
                 .toList();
     }
 
-    /** Those of them that are errors. */
+    /** As {@link #problems}, but only the errors. */
     List<String> errors() {
         return diagnostics.stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
@@ -112,7 +114,7 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
                 .toList();
     }
 
-    /** The text of each generated source, sorted by path. */
+    /** The paths of the generated sources, sorted. */
     List<Path> generated() {
         return files(output, ".java");
     }

@@ -37,7 +37,7 @@ class EvolvingTest {
         loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
     }
 
-    @SuppressWarnings("unchecked") // Codecs are for the package of the service only.
+    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     private static JsonCodec<Object> codec(String name) throws ReflectiveOperationException {
         var field = loader.loadClass("evolving.EvolvingServiceJson").getDeclaredField(name);
         field.setAccessible(true);

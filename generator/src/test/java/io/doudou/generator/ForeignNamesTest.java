@@ -71,7 +71,7 @@ class ForeignNamesTest {
         assertThat(store.call(SERVICE, "labels", labels)).isEqualTo(labels);
     }
 
-    /** The compiler would say if routes were written for a path that no server here has. */
+    /** A {@code @Remote} service may have paths that our server does not support. */
     @Test
     void aServiceThatIsOnlyCalledHasAClientAndNoRoutes() throws Exception {
         assertThat(store.loader.loadClass("foreign.ParcelServiceClient")).isNotNull();

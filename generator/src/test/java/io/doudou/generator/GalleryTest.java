@@ -53,7 +53,7 @@ class GalleryTest {
         assertThat(wrong.statusCode()).isEqualTo(415);
     }
 
-    /** What it is decompressed to would have no limit. */
+    /** Its decompressed size would have no limit. */
     @Test
     void aCompressedFilmIsRefused() throws Exception {
         var film =
@@ -69,7 +69,7 @@ class GalleryTest {
         assertThat(film.body()).contains("content-encoding.refused");
     }
 
-    /** Clients may not make the server keep more than they could with JSON. */
+    /** Raw bodies that are kept in memory have the same size limit as JSON. */
     @Test
     void onlyStreamsAreLongerThanOtherBodies() throws Exception {
         var service = gallery.loader.loadClass("gallery.Gallery").getConstructor().newInstance();
@@ -94,7 +94,7 @@ class GalleryTest {
         assertThat(film.readAllBytes()).hasSize(300_000);
     }
 
-    /** Its end comes into being when its beginning has been read, so nobody keeps the whole. */
+    /** The client sends the end only after the service has begun to read, so nothing buffers it. */
     @Test
     void aFilmIsReadWhileItArrives() throws Exception {
         var begin = new ByteArrayInputStream(new byte[100_000]);

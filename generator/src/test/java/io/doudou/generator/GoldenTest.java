@@ -41,7 +41,7 @@ class GoldenTest {
         assertThat(texts(output)).isEqualTo(texts(GOLDEN.resolve(name)));
     }
 
-    /** It does not tell constructors that are written from those that are not: all may refuse. */
+    /** Compares only file names: this compiler reports implicit constructors as explicit ones. */
     @ParameterizedTest
     @MethodSource("cases")
     void theEclipseCompilerTakesItToo(Path name) throws IOException {

@@ -126,7 +126,7 @@ class IncrementalTest {
         assertThat(contents()).isEqualTo(before);
     }
 
-    /** Compiles some of the sources and says what was generated from which. */
+    /** Compiles some of the sources, and returns the origins of each generated file. */
     private Map<String, List<String>> compile(String... names) throws IOException {
         var javac = ToolProvider.getSystemJavaCompiler();
         var classPath = System.getProperty("java.class.path") + java.io.File.pathSeparator + output;
@@ -158,7 +158,7 @@ class IncrementalTest {
         return contents;
     }
 
-    /** Notes from which sources each generated file came: what a build tool sees, too. */
+    /** Records the originating sources of each generated file, as a build tool does. */
     private static final class Origins extends ForwardingJavaFileManager<JavaFileManager> {
 
         private final StandardJavaFileManager standard;
@@ -191,7 +191,7 @@ class IncrementalTest {
 
         private void note(String file, FileObject... origins) {
             if (file.endsWith(ProtoFiles.LOCK_SUFFIX)) {
-                return; // is asked for to be read, and never written
+                return; // only read, never written
             }
             written.put(
                     file,

@@ -21,7 +21,7 @@ class LibraryTest {
 
     @TempDir private Path output;
 
-    /** The Eclipse compiler does not hand on the names that a class file keeps. */
+    /** Uses javac only: the Eclipse compiler does not report parameter names from class files. */
     @Test
     void annotationsOnLibraryTypesAreKept() throws IOException {
         Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output, List.of("-parameters"));

@@ -71,7 +71,7 @@ class NamedModuleTest {
         return printed;
     }
 
-    /** Where a module and all that it requires are, among the libraries of this test. */
+    /** The module path for a module and its dependencies, taken from this test's class path. */
     private static String pathTo(String name) {
         var known =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -97,7 +97,7 @@ class NamedModuleTest {
         }
     }
 
-    /** The module at an entry of the class path, which may also be none at all. */
+    /** The module at an entry of the class path; empty if it is not a module. */
     private static Optional<ModuleReference> module(Path entry) {
         try {
             return ModuleFinder.of(entry).findAll().stream().findFirst();

@@ -30,7 +30,7 @@ class PackageProtoTest {
 
     @TempDir private Path folder;
 
-    /** With requests and constants of one name, answers without anything, and records of both. */
+    /** Two interfaces with clashing request and type names, void results and shared types. */
     @BeforeEach
     void write() throws IOException {
         source("Person", "public record Person(int id, String name, Role role) {}");
@@ -148,7 +148,7 @@ class PackageProtoTest {
         assertThat(files(locks).texts()).isEqualTo(together.texts());
     }
 
-    /** As two files that were written without each other have them. */
+    /** Both field-number files were written separately, and both have the shared type. */
     @Test
     void locksOfBothInterfacesBecomeOne() throws IOException {
         var locks = locks(files(Map.of(), "Users"));
@@ -173,7 +173,7 @@ class PackageProtoTest {
                 .asString()
                 .contains(
                         "Person.name is string with number 2 in the lock of Users, but another"
-                                + " interface of the package has it that name is string with"
+                                + " interface of the package says that name is string with"
                                 + " number 7; delete the line that no client uses");
     }
 
@@ -244,7 +244,9 @@ class PackageProtoTest {
                 .startsWith("Role.CLERK has number 0 on the wire");
     }
 
-    /** Each interface is compiled alone, as incremental builds do, and means the same. */
+    /**
+     * Each interface is compiled alone, as incremental builds do, and gets the same field numbers.
+     */
     @Test
     void theCompilerTakesSharedNumbersForEachInterfaceAlone(@TempDir Path both, @TempDir Path one)
             throws IOException {

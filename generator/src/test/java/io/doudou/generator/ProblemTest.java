@@ -40,7 +40,7 @@ class ProblemTest {
         assertThat(compilation.generated()).isEmpty();
     }
 
-    /** It knows no line of a component, so the sentence begins with the name. */
+    /** It has no line numbers for record components, so such a message begins with the name. */
     @ParameterizedTest
     @MethodSource("cases")
     void theEclipseCompilerReportsTheSame(Path name) throws IOException {

@@ -66,7 +66,7 @@ class ProtoOracleTest {
         }
     }
 
-    /** So that other libraries read and write the JSON that we do. */
+    /** The JSON names must match, so that other libraries read and write the same JSON. */
     private static void assertNamesAreEqual(MessageShape shape, FileDescriptor file) {
         for (var field : file.findMessageTypeByName(shape.name()).getFields()) {
             var ours = shape.fields().get(shape.index(field.getNumber()));

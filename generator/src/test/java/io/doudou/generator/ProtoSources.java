@@ -31,7 +31,7 @@ final class ProtoSources {
     /** One interface that is alone in its package. */
     record One(String proto, String lock, List<String> problems) {}
 
-    /** The file of a service, under the numbers of the lock beside it, if there is one. */
+    /** The {@code .proto} file of a service, using its field-number file if there is one. */
     static One file(String service) throws IOException {
         var lock = lock(service);
         return of(
@@ -56,7 +56,7 @@ final class ProtoSources {
                 files.problems().getOrDefault(service, List.of()));
     }
 
-    /** The files of interfaces of one package, under locks by their names. */
+    /** The files for the interfaces of one package, given its field-number files by name. */
     static ProtoFiles of(List<Path> sources, List<String> services, Map<String, String> locks)
             throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
@@ -74,15 +74,13 @@ final class ProtoSources {
         }
     }
 
-    /** What {@code protoc} understands of a file. It must not even warn. */
+    /** The descriptor that {@code protoc} compiles from a file. Fails even on a warning. */
     static FileDescriptor descriptor(Path protoc, String proto, Path folder) throws Exception {
         var set = descriptors(protoc, Map.of("a.proto", proto), folder);
         return FileDescriptor.buildFrom(set.getFile(0), new FileDescriptor[0]);
     }
 
-    /**
-     * What {@code protoc} understands of files by their names, all at once. It must not even warn.
-     */
+    /** The descriptors that {@code protoc} compiles from several files. Fails even on a warning. */
     static FileDescriptorSet descriptors(Path protoc, Map<String, String> files, Path folder)
             throws Exception {
         var command = new ArrayList<>(List.of(protoc.toString(), "-oset.bin"));

@@ -26,7 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Results with a status and headers of their own, as any client sees them and as ours does. */
+/** Results with their own status and headers, seen by a plain and by a generated client. */
 class RepliesTest {
 
     @TempDir static Path output;
@@ -71,7 +71,7 @@ class RepliesTest {
         return HTTP.send(request.build(), BodyHandlers.ofString());
     }
 
-    /** What a method of the generated client returns. */
+    /** Calls a method of the generated client, and returns its result as text. */
     private static String call(Application from, String method, Object argument) throws Exception {
         var client =
                 loader.loadClass("replies.BookServiceClient")

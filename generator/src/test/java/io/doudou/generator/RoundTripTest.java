@@ -78,7 +78,7 @@ class RoundTripTest {
         }
     }
 
-    /** A codec that is asked once was not asked again by way of JSON. */
+    /** A codec that is called only once was not called again for a detour through JSON. */
     @ParameterizedTest
     @CsvSource({"types, types.TypeService", "choices, choices.ShapeService"})
     void protobufIsReadAndWrittenWithoutJsonInBetween(String folder, String service)
@@ -213,7 +213,7 @@ class RoundTripTest {
                 .toList();
     }
 
-    /** Codecs are for the package of the service only. */
+    /** The generated codecs are package-private. */
     @SuppressWarnings("unchecked")
     private static JsonCodec<Object> codec(Field field) throws IllegalAccessException {
         field.setAccessible(true);

@@ -125,7 +125,7 @@ final class Samples {
         return scalar(type);
     }
 
-    /** A shape names its type parameters itself, in the order of the sealed interface's. */
+    /** Binds a record's type parameters by position to those of its sealed interface. */
     private static Map<Type, AnnotatedType> ofShape(
             Class<?> choice, Class<?> shape, Map<Type, AnnotatedType> bound) {
         var inner = new HashMap<Type, AnnotatedType>();

@@ -31,7 +31,7 @@ final class ServedFixture implements AutoCloseable {
         this.server = server;
     }
 
-    /** Compiles the folder; each service is the class before and its implementation. */
+    /** Compiles and serves the folder; {@code services} alternates interface and implementation. */
     static ServedFixture of(String folder, Path output, List<String> options, String... services)
             throws Exception {
         var loader = compiled(folder, output, options);
@@ -62,7 +62,7 @@ final class ServedFixture implements AutoCloseable {
                         .invoke(null, implementation);
     }
 
-    /** A request as any client sends it. */
+    /** Sends a plain HTTP request, without the generated client. */
     HttpResponse<String> ask(String method, String target, String body, String... headers)
             throws IOException, InterruptedException {
         var request =
@@ -86,7 +86,7 @@ final class ServedFixture implements AutoCloseable {
         }
     }
 
-    /** The same within the process of the service. */
+    /** As {@link #call}, but within the process of the service. */
     Object callInside(String name, String service, String method, Object... arguments)
             throws Exception {
         return call(server.client(name), service, method, arguments);

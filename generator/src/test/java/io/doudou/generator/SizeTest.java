@@ -42,13 +42,13 @@ class SizeTest {
         assertThat(routes.shapes().get().procedures()).hasSize(OPERATIONS);
     }
 
-    /** What is looked up or copied for each operation must not grow with their number. */
+    /** The work for each operation must not grow with the number of operations. */
     @Test
     void fourTimesAsManyOperationsAreFourTimesTheWork() throws Exception {
         assertThat(allocated(4 * 160)).isLessThan(5 * allocated(160));
     }
 
-    /** Bytes that the processor asks for, which unlike its time do not depend on the machine. */
+    /** The bytes that the processor allocates, which unlike time do not depend on the machine. */
     private long allocated(int operations) throws Exception {
         var source = output.resolve("LargeService.java");
         Files.writeString(source, source(operations));
@@ -64,7 +64,7 @@ class SizeTest {
         return counted.bytes;
     }
 
-    /** Counts what the processor allocates, and not what the compiler does. */
+    /** Counts the allocations of the processor, without those of the compiler. */
     private static final class CountingProcessor extends AbstractProcessor {
 
         private final DoudouProcessor processor = new DoudouProcessor();

@@ -70,7 +70,7 @@ class StrictTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked") // Codecs are for the package of the service only.
+    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     void anUnknownMemberIsNamedInRequestsOnly() throws Exception {
         var field = loader.loadClass("strict.StrictServiceJson").getDeclaredField("PET");
         field.setAccessible(true);

@@ -41,10 +41,10 @@ class UncheckedResultsTest {
         assertThat(compilation.problems())
                 .filteredOn(line -> line.startsWith("LoanService.java"))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains(":6 @Size at the result of getTitles"),
+                        line -> assertThat(line).contains(":6 @Size on the result of getTitles"),
                         line ->
                                 assertThat(line)
-                                        .contains(":7 @NotBlank at the result of getReaders"));
+                                        .contains(":7 @NotBlank on the result of getReaders"));
         assertThat(compilation.generated()).isNotEmpty();
     }
 }

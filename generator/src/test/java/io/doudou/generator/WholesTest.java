@@ -35,7 +35,7 @@ class WholesTest {
         loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
     }
 
-    @SuppressWarnings("unchecked") // Codecs are for the package of the service only.
+    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     private static JsonCodec<Object> codec() throws ReflectiveOperationException {
         var field = loader.loadClass("wholes.StayServiceJson").getDeclaredField("STAY");
         field.setAccessible(true);

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link LoanService} where it runs: one request for each call. */
+/** Calls {@link LoanService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class LoanServiceClient implements LoanService {

@@ -6,7 +6,7 @@ import io.doudou.http.ServiceClient;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link ThingService} where it runs: one request for each call. */
+/** Calls {@link ThingService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class ThingServiceClient implements ThingService {

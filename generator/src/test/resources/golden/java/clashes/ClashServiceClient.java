@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link ClashService} where it runs: one request for each call. */
+/** Calls {@link ClashService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class ClashServiceClient implements ClashService {

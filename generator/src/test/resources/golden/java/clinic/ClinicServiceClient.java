@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link ClinicService} where it runs: one request for each call. */
+/** Calls {@link ClinicService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class ClinicServiceClient implements ClinicService {

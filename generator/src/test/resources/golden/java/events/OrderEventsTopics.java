@@ -31,7 +31,7 @@ public final class OrderEventsTopics implements OrderEvents {
                 .json("orders.ended", OrderEventsJson.END, SHAPES, listener::ended);
     }
 
-    /** To call one of its methods is to publish an event. */
+    /** A publisher: each call of one of its methods publishes an event. */
     public static OrderEvents publisher(Broker broker) {
         return new OrderEventsTopics(broker);
     }

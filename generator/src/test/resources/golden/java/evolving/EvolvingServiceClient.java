@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link EvolvingService} where it runs: one request for each call. */
+/** Calls {@link EvolvingService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class EvolvingServiceClient implements EvolvingService {

@@ -6,7 +6,7 @@ import io.doudou.http.ServiceClient;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link ParcelService} where it runs: one request for each call. */
+/** Calls {@link ParcelService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class ParcelServiceClient implements ParcelService {

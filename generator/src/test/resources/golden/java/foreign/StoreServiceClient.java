@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link StoreService} where it runs: one request for each call. */
+/** Calls {@link StoreService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class StoreServiceClient implements StoreService {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link GalleryService} where it runs: one request for each call. */
+/** Calls {@link GalleryService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class GalleryServiceClient implements GalleryService {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link LimitService} where it runs: one request for each call. */
+/** Calls {@link LimitService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class LimitServiceClient implements LimitService {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link OrderService} where it runs: one request for each call. */
+/** Calls {@link OrderService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class OrderServiceClient implements OrderService {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link PlaceService} where it runs: one request for each call. */
+/** Calls {@link PlaceService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class PlaceServiceClient implements PlaceService {

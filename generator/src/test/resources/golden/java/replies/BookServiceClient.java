@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link BookService} where it runs: one request for each call. */
+/** Calls {@link BookService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class BookServiceClient implements BookService {

@@ -6,7 +6,7 @@ import io.doudou.codec.ServiceShapes;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** What the messages of {@link BookService} consist of, in other encodings than JSON. */
+/** The message descriptors of {@link BookService}, for encodings other than JSON. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 final class BookServiceShapes {

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link StreamService} where it runs: one request for each call. */
+/** Calls {@link StreamService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class StreamServiceClient implements StreamService {

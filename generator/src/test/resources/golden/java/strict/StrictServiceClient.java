@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link StrictService} where it runs: one request for each call. */
+/** Calls {@link StrictService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class StrictServiceClient implements StrictService {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link TypeService} where it runs: one request for each call. */
+/** Calls {@link TypeService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @NullUnmarked
 public final class TypeServiceClient implements TypeService {

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
-/** Calls {@link ShelfService} where it runs: one request for each call. */
+/** Calls {@link ShelfService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
 @SuppressWarnings({"deprecation", "removal"})
 @NullUnmarked

@@ -67,7 +67,7 @@ final class ContentRules {
                         || !types.stream().allMatch(ContentRules::isTaken)) {
                     add(
                             parameter.origin(),
-                            "@Content needs media types, and first the one that clients send:"
+                            "@Content needs media types, the one that clients send first:"
                                     + " {\"image/png\", \"image/*\"}");
                 }
             }

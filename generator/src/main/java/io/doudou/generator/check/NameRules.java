@@ -73,7 +73,7 @@ final class NameRules {
                 problems.add(
                         new Problem(
                                 component.origin(),
-                                "%s says which record of %s it is: rename the component"
+                                "%s is the discriminator of %s: rename the component"
                                         .formatted(choice.discriminator(), choice.name())));
             }
         }

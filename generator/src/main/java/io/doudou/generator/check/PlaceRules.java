@@ -88,7 +88,7 @@ final class PlaceRules {
         if (!method.verb().hasBody()) {
             add(
                     parameter,
-                    "a %s cannot carry the file %s: serve the method with @Post"
+                    "a %s cannot upload the file %s: serve the method with @Post"
                             .formatted(method.verb(), parameter.name()));
         } else if (hasBody) {
             add(
@@ -104,7 +104,7 @@ final class PlaceRules {
         var place = parameter.place().name().toLowerCase(Locale.ROOT);
         boolean isList = !parameter.hints().separator().isEmpty();
         if (!isList && !parameter.use().value().type().isScalar()) {
-            add(parameter, "a " + place + " holds one text: write a text, a number, an enum");
+            add(parameter, "a " + place + " holds one value: use a string, number or enum");
         } else if (parameter.place() == Place.PATH && parameter.use().nullable()) {
             add(parameter, "a path variable is always present: make it non-nullable");
         }

@@ -46,7 +46,7 @@ final class RouteRules {
                     method,
                     "the path "
                             + method.path()
-                            + " is not one: write a path such as @%s(\"/users/{id}\")"
+                            + " is invalid: write a path such as @%s(\"/users/{id}\")"
                                     .formatted(annotation(method)));
             return;
         }

@@ -25,7 +25,7 @@ final class StatusRules {
     private static Optional<String> advice(Method method) {
         int invalid = method.notes().invalidStatus();
         if (invalid < 400 || invalid > 499) {
-            return Optional.of("requests that are not valid have a status of 400 to 499");
+            return Optional.of("@Status(invalid = ...) must be 400 to 499");
         }
         var success = method.success();
         var type = method.result().type();
@@ -34,7 +34,7 @@ final class StatusRules {
             return success.status() != 0
                     ? Optional.of("the result type sets the status itself: drop @Status")
                     : isFileOrStream
-                            ? Optional.of("a file or a stream is a whole result: write it alone")
+                            ? Optional.of("Created and Reply cannot hold a file or a stream")
                             : Optional.empty();
         }
         if (success.status() == 0) {

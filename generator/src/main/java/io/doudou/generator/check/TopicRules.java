@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 
-/** Checks that topic names and method names are unique. */
+/** Checks the length of topic names, and that topic names and method names are unique. */
 final class TopicRules {
 
     /** The length limit of common brokers. */

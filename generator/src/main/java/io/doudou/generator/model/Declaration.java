@@ -99,7 +99,8 @@ public sealed interface Declaration {
     }
 
     /**
-     * A sealed interface of records. The JSON field {@link #discriminator} identifies the record.
+     * A sealed interface of records. The JSON field {@link #discriminator} identifies the record;
+     * if that name is empty, the record is chosen by the members of the object.
      *
      * @param arguments its type arguments; empty unless it is generic
      * @param shapes its records, including those of nested sealed interfaces

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Optional settings of a method, from its annotations.
  *
- * @param mediaType the media type of a raw result; empty for JSON
+ * @param mediaType from {@code @Content}, for a raw, custom JSON or empty result; else empty
  * @param xmlType the XML media type that clients may request instead of JSON; empty if none
  * @param isMultipart whether the form is multipart even though it has no files
  * @param since the deprecation date; empty if unknown

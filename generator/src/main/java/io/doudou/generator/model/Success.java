@@ -23,7 +23,7 @@ public record Success(Form form, int status) {
         REPLY
     }
 
-    /** Whether an absent result has a status of its own. */
+    /** Whether {@code @Status(204)} is set: an absent result is then 204, a present one 200. */
     public boolean isEmptyWhenAbsent() {
         return status == NO_CONTENT;
     }

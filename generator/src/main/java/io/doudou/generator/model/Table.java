@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param javaName the name of the record
  * @param name the table name, qualified with its schema if one is given
- * @param doc the record's doc comment as plain text; empty if there is none
+ * @param doc the {@code comment} of {@code @Table}, or else the record's doc comment; may be empty
  * @param parts the columns and embedded records, in component order
  * @param rules the indexes and constraints
  * @param contract a synthetic service for generating codecs: one method for each JSON column, with
@@ -67,7 +67,7 @@ public record Table(
      *
      * @param constant its name in generated code, unique within the table: {@code CREATED_AT}
      * @param name the column name
-     * @param doc the record's {@code @param} text; empty if absent
+     * @param doc the {@code comment} of {@code @Column}, or else the {@code @param} text
      * @param size its size limits
      * @param sql its explicit SQL type and options
      */

@@ -19,7 +19,7 @@ public sealed interface Type {
             this(kind, primitive, false);
         }
 
-        /** {@code int}, {@code Integer}, {@code LocalDate} as one capitalised word. */
+        /** The type as part of generated names: {@code Int}, {@code Integer}, {@code LongText}. */
         public String label() {
             return quoted ? plainLabel() + "Text" : plainLabel();
         }

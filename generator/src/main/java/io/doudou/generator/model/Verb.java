@@ -8,7 +8,7 @@ public enum Verb {
     PATCH,
     DELETE;
 
-    /** Whether its requests carry a body; the others take everything from the path and query. */
+    /** Whether its requests have a body by default. A DELETE has one only with {@code @Body}. */
     public boolean hasBody() {
         return switch (this) {
             case POST, PUT, PATCH -> true;

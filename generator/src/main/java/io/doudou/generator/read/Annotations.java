@@ -41,7 +41,6 @@ final class Annotations {
         return find(element, name).map(annotation -> (String) value(annotation, "value"));
     }
 
-    /** Reads {@code @OnWire}. */
     Wire wire(Element element) {
         return find(element, ON_WIRE)
                 .map(each -> new Wire((int) value(each, "value"), (String) value(each, "type")))

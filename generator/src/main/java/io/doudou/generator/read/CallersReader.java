@@ -76,7 +76,7 @@ final class CallersReader {
         for (var role : roles) {
             if (role.isBlank() || !role.equals(role.strip())) {
                 reading.refuse(
-                        here, "no caller has the role \"" + role + "\": write its name alone");
+                        here, "no caller has the role \"" + role + "\": check the spaces in it");
             }
         }
         return roles.contains(ALL_ROLES)

@@ -29,7 +29,6 @@ record ColumnAttributes(
             new ColumnAttributes(
                     "", true, true, 0, 0, 0, false, false, "", Table.Sql.NONE, List.of());
 
-    /** Reads the annotations of one field. */
     static ColumnAttributes of(Annotations annotations, Element field) {
         boolean isLarge = annotations.has(field, TableReader.PERSISTENCE + "Lob");
         return annotations

@@ -36,7 +36,7 @@ final class DeclarationReader {
     /** The longest name. A longer one belongs to a generic type that grows with each recursion. */
     private static final int NAME_MAX = 240;
 
-    /** The JSON field that has the record type of a sealed interface. */
+    /** The default name of the JSON field that identifies the record of a sealed interface. */
     private static final String DISCRIMINATOR = "type";
 
     private static final String NO_OTHER_MEMBERS = "io.doudou.service.NoOtherMembers";
@@ -115,7 +115,7 @@ final class DeclarationReader {
         var name = unique(instance, element);
         names.put(instance, name);
         if (name.length() > NAME_MAX) {
-            reading.refuse(site, "this generic type expands without end: write it without");
+            reading.refuse(site, "this generic type nests itself without end: simplify it");
         } else {
             declarations.put(name, read.apply(name));
         }
@@ -141,7 +141,7 @@ final class DeclarationReader {
         if (marked.size() > 1) {
             reading.refuse(
                     site,
-                    element.getSimpleName() + " has @IfUnknown at two constants: keep one of them");
+                    element.getSimpleName() + " has @IfUnknown on two constants: keep one of them");
         }
         return marked.isEmpty() ? "" : marked.getFirst();
     }

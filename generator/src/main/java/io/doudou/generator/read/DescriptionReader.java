@@ -31,7 +31,6 @@ final class DescriptionReader {
         this.annotations = annotations;
     }
 
-    /** Reads the annotations of an interface. */
     Description of(Element service) {
         var definition =
                 annotations
@@ -61,7 +60,6 @@ final class DescriptionReader {
         return names(all(method, "tags.Tag", "tags.Tags"));
     }
 
-    /** Reads the security requirements of an element. */
     List<Object> security(Element element) {
         return all(element, "security.SecurityRequirement", "security.SecurityRequirements")
                 .stream()

@@ -67,7 +67,7 @@ final class HintReader {
                     default -> {
                         reading.refuse(
                                 site,
-                                annotation + " is for texts, numbers and the like: remove it here");
+                                annotation + " is only for scalars and enums: remove it here");
                         yield true;
                     }
                 };

@@ -22,7 +22,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Reads record-level constraints: those on the methods of a record and of its interfaces. A
+ * Reads record-level constraints: those on a record, on its interfaces and on their methods. A
  * constraint that cannot be validated is a compile error.
  */
 final class InvariantReader {
@@ -96,7 +96,7 @@ final class InvariantReader {
                     site,
                     "the constraint @"
                             + Annotations.type(annotation).getSimpleName()
-                            + " at a type is not checked: write @AssertTrue at a method of the"
+                            + " on a type is not checked: write @AssertTrue on a method of the"
                             + " record");
         }
     }
@@ -143,7 +143,7 @@ final class InvariantReader {
         }
     }
 
-    /** Records are only named, not read, so that a constraint adds none to the documents. */
+    /** The return type. A record is not read here, so that it stays out of the OpenAPI schemas. */
     private Type type(ExecutableElement method, Site here) {
         var result = method.getReturnType();
         boolean isDeclared =

@@ -55,7 +55,7 @@ final class Message {
         return "{" + name + members + "|" + usual.replaceAll("[{}|]", "") + "}";
     }
 
-    /** Numbers and texts that cannot be taken for something else. */
+    /** A number or string attribute without the delimiters of a key; empty for any other. */
     private String plain(String member) {
         if (member.equals("message")) {
             return "";

@@ -87,7 +87,7 @@ final class MethodReader {
         }
         var value = Envelope.value(method.getReturnType());
         if (value.isEmpty()) {
-            reading.refuse(here, "write what the result is: Created<Book>, or Created<Void>");
+            reading.refuse(here, "add the type argument, as in Created<Book> or Reply<Void>");
             return TypeUse.of(new Type.Nothing());
         }
         return Envelope.isNothing(value.get())
@@ -143,7 +143,7 @@ final class MethodReader {
                 .orElse("");
     }
 
-    /** The attribute may also hold a version instead of a date. */
+    /** {@code @Deprecated(since)} may hold a version instead of a date. */
     private static boolean isDay(String text) {
         try {
             LocalDate.parse(text);
@@ -229,7 +229,7 @@ final class MethodReader {
             reading.refuse(here, "only a service with @Remote has methods with @Server");
         }
         if (annotations.text(method, SERVER).orElse("").equalsIgnoreCase("login")) {
-            reading.refuse(here, "the login setting already has this name: rename the @Server");
+            reading.refuse(here, "\"login\" is reserved for the login setting: rename the @Server");
         }
         return server.map(each -> (String) annotations.value(each, "path"))
                 .filter(path -> !path.isEmpty())

@@ -61,7 +61,7 @@ final class OwnConstraint {
                 return takes(declared.getTypeArguments().get(1), type);
             }
         }
-        // It inherits the interface; the compiler will report a type mismatch.
+        // It inherits ConstraintValidator; the compiler will report any type mismatch.
         return true;
     }
 

@@ -24,9 +24,9 @@ import javax.lang.model.element.VariableElement;
  * Binds the parameters of a method to their locations in the request.
  *
  * <p>An annotation or a path variable of the same name takes precedence. Otherwise the type
- * decides: files are multipart parts, structured values are the JSON body, and scalars and lists of
- * scalars go into the query, or into the form if the HTTP method allows a body and there is no JSON
- * body.
+ * decides: files are multipart parts, structured values are the JSON body (a record is flattened
+ * into the query if the HTTP method has no body), and scalars and lists of scalars go into the
+ * query, or into the form if the HTTP method allows a body and there is no JSON body.
  */
 final class ParameterReader {
 

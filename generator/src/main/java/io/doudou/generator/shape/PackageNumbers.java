@@ -121,7 +121,7 @@ public final class PackageNumbers {
 
     private static String differs(Contract contract, String message, Line line, Line other) {
         return ("%s.%s is %s with number %d in the lock of %s, but another interface of the package"
-                        + " has it that %s is %s with number %d; delete the line that no client"
+                        + " says that %s is %s with number %d; delete the line that no client"
                         + " uses")
                 .formatted(
                         message,

@@ -18,10 +18,11 @@ public final class Procedures {
     private Procedures() {}
 
     /**
-     * Whether a method can be called as a procedure. These methods are HTTP-only: those with files,
-     * with parameters beside a stream, with a {@code Change} (other encodings omit null), or with
-     * JSON-only objects. {@code @Remote} services are called only as their OpenAPI documents
-     * specify.
+     * Whether a method can be called as a procedure. These methods are HTTP-only: those with files
+     * or raw bodies, with parameters beside a stream, with a {@code Change} (other encodings omit
+     * null), {@code Object}, {@code @OtherMembers}, {@code @Separator}, {@code @DeepObject} or a
+     * sealed interface without a discriminator. {@code @Remote} services are called only as their
+     * OpenAPI documents specify.
      */
     public static boolean isProcedure(Service service, Method method) {
         return !service.profile().remote()

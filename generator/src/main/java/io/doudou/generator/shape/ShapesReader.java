@@ -457,7 +457,7 @@ public final class ShapesReader {
         };
     }
 
-    /** The usual proto3 type, as far as the JSON format allows. */
+    /** The proto3 type of a scalar. Dates, UUIDs and large numbers are sent as strings. */
     private static FieldKind kind(ScalarKind kind) {
         return switch (kind) {
             case BOOLEAN -> FieldKind.BOOL;

@@ -48,7 +48,7 @@ final class ClientWriter {
                 .addSuperinterface(contract)
                 .alwaysQualify(service.memberTypes().toArray(String[]::new))
                 .addJavadoc(
-                        "Calls {@link $T} where it runs: one request for each call.\n", contract)
+                        "Calls {@link $T} remotely: one request for each call.\n", contract)
                 .addFields(fields)
                 .addField(ModuleClasses.SERVICE_CLIENT, "client", Modifier.PRIVATE, Modifier.FINAL)
                 .addMethod(constructor())

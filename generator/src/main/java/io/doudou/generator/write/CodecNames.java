@@ -32,7 +32,7 @@ final class CodecNames {
     private final Map<TypeUse, String> names = new HashMap<>();
     private final Set<String> taken = new HashSet<>();
 
-    /** Constants beside the codecs, by the declaration that they belong to. */
+    /** The name of each record's field table and of each enum's {@code Scalar}, by type name. */
     private final Map<String, String> constants = new HashMap<>();
 
     private final Set<String> ofConstants = new HashSet<>();
@@ -58,7 +58,7 @@ final class CodecNames {
         service.declarations().forEach(this::nameParts);
     }
 
-    /** Whether a parameter needs a JSON codec: as the body, or to be split into its parts. */
+    /** Whether a parameter needs a JSON codec: as the body, or as a {@code @DeepObject}. */
     static boolean isJson(Parameter parameter) {
         return parameter.place() == Place.BODY || parameter.hints().isSpread();
     }

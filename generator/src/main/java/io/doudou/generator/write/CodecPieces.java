@@ -10,8 +10,7 @@ import java.util.Map;
 
 /**
  * Splits the codecs of a large service across several classes, because a class file is limited to
- * 65,535 constants and a method to 64 KB. Smaller services use one class. Used only by {@link
- * CodecNames}.
+ * 65,535 constants and a method to 64 KB. Smaller services use one class.
  */
 final class CodecPieces {
 
@@ -65,7 +64,6 @@ final class CodecPieces {
         return isOne;
     }
 
-    /** How many classes there are. */
     int count() {
         return isOne ? 1 : weight / PIECE_MAX + 1;
     }

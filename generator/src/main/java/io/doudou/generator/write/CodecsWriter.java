@@ -130,7 +130,7 @@ final class CodecsWriter {
                 .build();
     }
 
-    /** By the name of the enum. */
+    /** The {@code Scalar} constants of the enums, by enum name. */
     private Map<String, FieldSpec> scalars() {
         var fields = new LinkedHashMap<String, FieldSpec>();
         for (var declaration : service.declarations()) {

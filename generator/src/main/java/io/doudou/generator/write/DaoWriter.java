@@ -235,7 +235,7 @@ final class DaoWriter {
         return CodeBlock.of(column.is(Trait.NULLABLE) ? "row.orNull($L)" : "row.get($L)", cell);
     }
 
-    /** A cell can be read once only. */
+    /** Evaluates {@code cell} only once, because each read moves on to the next column. */
     private static CodeBlock optional(Type.OptionalOf optional, CodeBlock cell) {
         return optional.holder() == Type.OptionalOf.Holder.OPTIONAL
                 ? Optionals.ofNullable(optional, cell)
@@ -314,7 +314,7 @@ final class DaoWriter {
                         .toList();
         return TypeSpec.recordBuilder("Key")
                 .addModifiers(Modifier.PUBLIC)
-                .addJavadoc("What tells one row of {@code $L} from the others.\n", table.name())
+                .addJavadoc("The composite primary key of {@code $L}.\n", table.name())
                 .recordConstructor(
                         MethodSpec.constructorBuilder().addParameters(components).build())
                 .build();

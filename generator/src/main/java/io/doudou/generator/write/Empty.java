@@ -35,7 +35,7 @@ final class Empty {
         return isOmitted ? value(use.type(), service) : CodeBlock.of("null");
     }
 
-    /** The condition under which {@code doudou.omitEmpty} writes a component that may be absent. */
+    /** The condition under which a component that may be omitted is written. */
     static CodeBlock isWritten(Component component, CodeBlock value) {
         var use = component.use();
         if (use.type() instanceof Type.OptionalOf || use.type() instanceof Type.ChangeOf) {

@@ -202,7 +202,7 @@ final class InputCode {
         };
     }
 
-    /** Lists and maps read null as an empty one, unless the service refuses that. */
+    /** A JSON null is read as an empty list or map, unless the service has {@code @OmitNull}. */
     private CodeBlock bodyCodec(Parameter parameter) {
         var use = parameter.use();
         var codec = names.codec(CodecNames.body(use));
@@ -274,7 +274,7 @@ final class InputCode {
         return code.build();
     }
 
-    /** Several values are a list here, never null; one value is null when it was not given. */
+    /** A multi-valued parameter is a list here, never null; a single one is null if absent. */
     private CodeBlock holds(Limit limit, TypeUse use, CodeBlock value) {
         var element = use.element();
         return element.isPresent()

@@ -102,7 +102,7 @@ public final class JavaWriter {
         return types.stream().map(writer::file).toList();
     }
 
-    /** Whether a type in the interface's package shadows one of {@code java.lang}. */
+    /** Whether a type that the service uses has the name of one in {@code java.lang}. */
     private boolean hidesJavaLang() {
         return service.declarations().stream()
                 .map(declaration -> declaration.javaName().simpleNames().getFirst())

@@ -18,7 +18,7 @@ final class LoginSchema {
 
     private static final String AUTHORIZATION = "Authorization";
 
-    /** A placeholder scheme for the application's logins, which the served documents name. */
+    /** A placeholder; the served documents replace it with the application's login schemes. */
     private static final String LOGIN = "login";
 
     private LoginSchema() {}

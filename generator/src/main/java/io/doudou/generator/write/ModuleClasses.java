@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /**
  * The classes of other modules that generated code uses. The generator has only their names,
- * because it does not depend on these modules; tests that compile its output check them.
+ * because it does not depend on most of these modules; tests that compile its output check them.
  */
 final class ModuleClasses {
 

@@ -131,7 +131,7 @@ public final class ProtoWriter {
                                                     method.givesStream(), named(each.response()))));
         }
         line("}");
-        missing(service).forEach(name -> line("// " + name + " takes or gives files: HTTP only."));
+        missing(service).forEach(name -> line("// " + name + " is served over HTTP only."));
     }
 
     /** Qualifies a name that would otherwise resolve to a procedure. */

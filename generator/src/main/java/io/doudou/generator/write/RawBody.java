@@ -18,7 +18,7 @@ final class RawBody {
         };
     }
 
-    /** Its schema. */
+    /** The OpenAPI schema of the body. */
     static Json.Members schema(TypeUse use, OpenApiDialect dialect) {
         return method(use).equals("text") ? Json.object().put("type", "string") : dialect.file();
     }

@@ -71,7 +71,7 @@ final class ReadCode {
                 : present(use.type());
     }
 
-    /** An empty string counts as absent for types that have no empty representation. */
+    /** The test for null. Tolerant mode also accepts "" for scalars other than text and bytes. */
     private CodeBlock none(Type type) {
         boolean isText =
                 !type.isScalar()

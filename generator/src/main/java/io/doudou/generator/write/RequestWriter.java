@@ -17,7 +17,7 @@ final class RequestWriter {
         this.schemas = schemas;
     }
 
-    /** All parameters except the body, with query records flattened. */
+    /** All parameters except the body and {@code Authorization}, with query records flattened. */
     List<Json.Members> parameters(Method method) {
         return method.parameters().stream()
                 .filter(RequestWriter::isBesideBody)

@@ -63,7 +63,6 @@ final class SchemaLimits {
         return sentences.stream().distinct().collect(Collectors.joining("\n"));
     }
 
-    /** Writes the members. */
     void putInto(Json.Members schema, OpenApiDialect dialect) {
         if (email) {
             schema.put("format", "email");

@@ -71,7 +71,7 @@ final class ShapesWriter {
         return TypeSpec.classBuilder(types.generated("Shapes"))
                 .addModifiers(Modifier.FINAL)
                 .addJavadoc(
-                        "What the messages of {@link $T} consist of, in other encodings than"
+                        "The message descriptors of {@link $T}, for encodings other than"
                                 + " JSON.\n",
                         JavaTypes.className(service.javaName()))
                 .addField(
@@ -120,7 +120,7 @@ final class ShapesWriter {
         return code;
     }
 
-    /** The {@code .proto} package, after which the service is named, may differ from Java's. */
+    /** The protobuf package. A service from a {@code .proto} file has it as its name. */
     private String packageName() {
         return shapes.isFromFile() ? service.name() : service.javaName().packageName();
     }

@@ -84,7 +84,7 @@ final class TopicsWriter {
 
     private MethodSpec publisher() {
         return MethodSpec.methodBuilder("publisher")
-                .addJavadoc("To call one of its methods is to publish an event.\n")
+                .addJavadoc("A publisher: each call of one of its methods publishes an event.\n")
                 .addModifiers(Modifier.PUBLIC, Modifier.STATIC)
                 .addParameter(ModuleClasses.BROKER, "broker")
                 .returns(contract)

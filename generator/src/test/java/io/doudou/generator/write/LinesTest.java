@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class LinesTest {
 
-    /** JavaPoet breaks behind the bracket where type and method have very long names. */
+    /** JavaPoet breaks after the parenthesis when type and method have very long names. */
     @Test
     void aDeclarationWithNamesOfAnyLengthIsBrokenBehindItsBracket() {
         var type = "CancelKnowledgeBaseIndexingJobInputPublic";

@@ -65,7 +65,7 @@ final class SampleService {
                 Origin.NONE);
     }
 
-    /** Every place that a GET has, and a fault. */
+    /** Uses every parameter location of a GET, and documents a fault. */
     private static Method getBook() {
         return method(
                 Verb.GET,
@@ -81,7 +81,7 @@ final class SampleService {
                 page());
     }
 
-    /** A record in the query that may be absent, with a component that it cannot do without. */
+    /** An optional query record with a required component. */
     private static Parameter page() {
         var size = parameter(Place.QUERY, "page.size", true, limited(), "Of one page.");
         var color = parameter(Place.QUERY, "page.color", false, orNull(COLOR), "");
@@ -97,7 +97,7 @@ final class SampleService {
                 Origin.NONE);
     }
 
-    /** Values come and go one after another. */
+    /** Takes and returns a stream. */
     private static Method sortBooks() {
         return method(
                 Verb.POST,
