@@ -32,20 +32,20 @@
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
     </dependency>
-    <!-- Annotations of jOOQ's settings name it; the compiler warns without. -->
+    <!-- The annotations on jOOQ's settings refer to it; the compiler warns if it is missing. -->
     <dependency>
       <groupId>jakarta.xml.bind</groupId>
       <artifactId>jakarta.xml.bind-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- For tests that undo what they did; who writes tests has it. -->
+    <!-- For the RolledBack extension; projects with tests already have it. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>
       <optional>true</optional>
     </dependency>
-    <!-- What a project without settings stores its rows in. -->
+    <!-- The default database, for projects that configure none. -->
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
@@ -88,7 +88,7 @@
       <artifactId>sqlite-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Programs that have it may have their migrations applied at the start. -->
+    <!-- Programs that include Flyway can apply their migrations at startup. -->
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-database-postgresql</artifactId>

@@ -213,7 +213,7 @@ public final class Column<T> {
                 || number.precision() - number.scale() > size.precision() - size.scale()) {
             throw new ValueRefused(
                     name,
-                    "holds numbers with at most %d digits before and %d behind the decimal point, but"
+                    "holds numbers with at most %d digits before and %d after the point, but"
                                     .formatted(size.precision() - size.scale(), size.scale())
                             + " got "
                             + number);

@@ -119,7 +119,7 @@ public final class ColumnTypes {
             new ConvertedType<>(
                     BigInteger.class, DECIMAL, BigDecimal::toBigIntegerExact, BigDecimal::new);
 
-    /** A column of type {@code uuid} where the database has one, else 36 characters. */
+    /** A column of type {@code uuid} on H2 and PostgreSQL, elsewhere 36 characters. */
     public static final ColumnType<UUID> UUID = new UuidType();
 
     private ColumnTypes() {}

@@ -20,11 +20,11 @@ public final class ConstraintViolated extends StatementRefused {
     @Override
     public Fault fault() {
         return switch (rule) {
-            case UNIQUE -> new Fault(409, "row.exists", "There is one like it already.");
+            case UNIQUE -> new Fault(409, "row.exists", "Such a row already exists.");
             case FOREIGN_KEY ->
-                    new Fault(409, "row.referenced", "It belongs to something else, or should.");
+                    new Fault(409, "row.referenced", "The values violate a foreign key.");
             case NOT_NULL, CHECK, OTHER ->
-                    new Fault(400, "row.refused", "The values break a rule of the table.");
+                    new Fault(400, "row.refused", "The values violate a constraint of the table.");
         };
     }
 

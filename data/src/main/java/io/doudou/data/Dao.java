@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /**
  * The base class of the data access object (DAO) that is generated for each {@code @Table} record.
- * Thread-safe. All operations join the current {@link Database#transaction}.
+ * Thread-safe. All operations except {@link #stream} join the current {@link Database#transaction}.
  *
  * <pre>{@code
  * var books = BookDao.of(database);
@@ -77,7 +77,10 @@ public abstract class Dao<R, K> {
         return isFilledByDatabase ? get(key(added)).orElse(added) : added;
     }
 
-    /** Inserts all rows atomically, much faster than one by one. */
+    /**
+     * Inserts all rows atomically, much faster than one by one. Unlike {@link #insert}, it returns
+     * only generated keys, not the defaults of non-insertable columns.
+     */
     public final List<R> insertAll(List<R> rows) {
         return database.transaction(
                 () -> {
@@ -176,7 +179,7 @@ public abstract class Dao<R, K> {
     }
 
     /**
-     * Updates all columns of the row with this record's key.
+     * Updates all updatable columns of the row with this record's key.
      *
      * @return the record with its new version; empty if there is no such row
      * @throws StaleRow if the row's version differs from the record's
@@ -222,8 +225,8 @@ public abstract class Dao<R, K> {
     }
 
     /**
-     * Inserts a row or updates the existing one. Rows are matched by key, or by a unique column if
-     * the key is generated and the record has none.
+     * Inserts a row or updates the existing one. Rows are matched by key, or by the first unique
+     * column if the key is generated and the record has none. The record's version is not checked.
      *
      * @return the stored record, with its key and version
      */

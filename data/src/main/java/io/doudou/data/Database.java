@@ -58,7 +58,7 @@ public final class Database implements Resource {
     /** The single connection that replaces the pool during a test. */
     private volatile @Nullable HeldConnection held;
 
-    /** Is notified of all statements; null if there is no listener, to avoid any overhead. */
+    /** Notified of all statements; null if there is none, to avoid any overhead. */
     private volatile @Nullable StatementListener listener;
 
     private Database(String name, DatabaseAddress address, int connectionsMax, Duration timeout) {
@@ -85,7 +85,8 @@ public final class Database implements Resource {
 
     /**
      * Opens an additional database, whose URL is in the setting {@link DatabaseOptions#url} for
-     * this name. Migrations run only on the main database; the other settings apply to all.
+     * this name. Migrations run only on the main database; the pool and log settings apply to all.
+     * User and password must be in the URL.
      *
      * @throws IllegalArgumentException if the setting is empty or the database is not supported
      */
@@ -184,7 +185,8 @@ public final class Database implements Resource {
     /**
      * Runs the work in a transaction, which all DAO and jOOQ statements on this database and thread
      * join. Any exception rolls it back. Inside another transaction it uses a savepoint, so that a
-     * failure rolls back only the inner part.
+     * failure rolls back only the inner part, and {@code terms} is ignored. {@link Dao#stream}
+     * never joins.
      *
      * @throws DatabaseException when the transaction cannot begin or end
      */

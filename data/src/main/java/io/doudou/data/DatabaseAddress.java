@@ -41,7 +41,7 @@ public record DatabaseAddress(String url, String user, String password) {
     /**
      * The address that the settings name.
      *
-     * @param folder of the project, which holds the database where the settings name none
+     * @param folder the project folder, which holds the H2 database if no other is configured
      */
     public static DatabaseAddress of(Settings settings, Path folder) {
         var user = settings.get(DatabaseOptions.USER);

@@ -16,6 +16,6 @@ public final class DatabaseUnavailable extends DatabaseException {
 
     @Override
     public Fault fault() {
-        return new Fault(503, "database.unavailable", "The database is not there for now.");
+        return new Fault(503, "database.unavailable", "The database is temporarily unavailable.");
     }
 }

@@ -22,7 +22,6 @@ final class Failures {
     private static final Set<String> OUT_OF_RANGE =
             Set.of("22001", "22003", "22004", "22007", "22008", "22018", "22030", "22032", "22P02");
 
-    /** MySQL's error code for a lock wait timeout. */
     private static final int MYSQL_LOCK_TIMEOUT = 1205;
 
     /** MySQL's error code for characters that the column's character set lacks. */
@@ -68,7 +67,7 @@ final class Failures {
                 failure);
     }
 
-    /** Whether the values of a statement were too large: too long, or out of range. */
+    /** Whether a value of the statement was too long, out of range or invalid for its type. */
     static boolean isOutOfRange(StatementRefused refused) {
         return refused.getCause() instanceof SQLException failure
                 && OUT_OF_RANGE.contains(state(failure));
@@ -97,7 +96,8 @@ final class Failures {
     }
 
     /**
-     * MySQL calls a value "coercible"; a collation conflict between columns is a bug in the SQL.
+     * Whether MySQL rejected a text value. Its message marks a value as COERCIBLE; a collation
+     * conflict between two columns is a bug in the SQL instead.
      */
     private static boolean isUnfitText(SQLException failure, String message) {
         return switch (failure.getErrorCode()) {

@@ -82,7 +82,7 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
         return settings;
     }
 
-    /** SQLite refuses a transaction that becomes a writer while there is another one. */
+    /** Takes SQLite's write lock at the start: taking it later fails if there is another writer. */
     private String url() {
         var url = address.url();
         return dialect == Dialect.SQLITE

@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * Nullable numbers and booleans. Generated code reads and writes non-null ones as primitives,
- * without this class.
+ * Numbers and booleans. Generated code bypasses this class to read primitives, and to write {@code
+ * int} and {@code long}.
  */
 final class NumberType<T> extends ColumnType<T> {
 

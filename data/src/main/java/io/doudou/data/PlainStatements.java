@@ -22,7 +22,7 @@ final class PlainStatements {
     /** The cache is cleared at this size; an entry takes up to a few kilobytes. */
     private static final int KEPT_MAX = 500;
 
-    /** Lists of hundreds of values rarely have the same length twice. */
+    /** Queries with more values are not cached: long lists rarely have the same length twice. */
     private static final int KEPT_VALUES_MAX = 50;
 
     private final TableSql table;

@@ -24,7 +24,7 @@ final class SqlWords {
 
     private SqlWords() {}
 
-    /** Replaces the literals of a statement with question marks. */
+    /** Replaces the literals of a statement with question marks; DDL is returned unchanged. */
     static String masked(String sql, Dialect dialect) {
         if (DEFINITION.matcher(sql).matches()) {
             return sql;

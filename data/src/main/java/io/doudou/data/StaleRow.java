@@ -14,6 +14,6 @@ public final class StaleRow extends DatabaseException {
 
     @Override
     public Fault fault() {
-        return new Fault(409, "row.stale", "Somebody changed it meanwhile: read it again.");
+        return new Fault(409, "row.stale", "The row has changed since it was read: read it again.");
     }
 }

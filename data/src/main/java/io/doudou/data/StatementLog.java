@@ -91,7 +91,7 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
         }
 
         private void write(String outcome) {
-            // Otherwise the logger would look for its placeholders in the SQL.
+            // The SQL is an argument, so that its braces are not taken for placeholders.
             LOG.log(
                     Level.INFO,
                     "{0} ms, {1}: {2}",

@@ -50,7 +50,7 @@ final class TableSql {
         return hasKey ? insertWithKey : insert;
     }
 
-    /** Adds that many rows; the parameters are those of the first one. */
+    /** Inserts that many rows in one statement; the parameters are those of the first row. */
     Statement insert(boolean hasKey, int rows) {
         var one = insert(hasKey);
         if (rows == 1) {
@@ -111,7 +111,7 @@ final class TableSql {
         return column.type().placeholder(dialect);
     }
 
-    /** The new values of these columns, and the next version if one of the others has it. */
+    /** Assigns the columns {@code set}, and increments the version if it is in {@code others}. */
     private List<String> assignments(List<Column<?>> set, List<Column<?>> others) {
         var assignments = new ArrayList<>(set.stream().map(this::equalsValue).toList());
         for (var column : others) {
@@ -140,7 +140,7 @@ final class TableSql {
                 dialect.isMySql()
                         ? " on duplicate key update "
                         : " on conflict (" + names(same) + ") do update set ";
-        // A statement that changes nothing would not find the row again on all databases.
+        // The list of assignments must not be empty, so the matching column is set to itself.
         var first = dialect.quoted(same.getFirst().name());
         var assignments = set.isEmpty() ? first + " = " + value(first) : String.join(", ", set);
         return new Statement(insert.sql() + conflict + assignments, insert.parameters());

@@ -71,7 +71,10 @@ final class TimeLimit implements StatementListener, AutoCloseable {
                     return;
                 }
             }
-            LOG.log(Level.WARNING, "a statement goes on after " + Durations.format(limit), failure);
+            LOG.log(
+                    Level.WARNING,
+                    "could not cancel a statement after " + Durations.format(limit),
+                    failure);
         }
     }
 

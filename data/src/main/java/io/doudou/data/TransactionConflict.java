@@ -17,6 +17,6 @@ public final class TransactionConflict extends StatementRefused {
 
     @Override
     public Fault fault() {
-        return new Fault(503, "database.conflict", "Others were in the way: try again.");
+        return new Fault(503, "database.conflict", "Conflict with another transaction: retry.");
     }
 }

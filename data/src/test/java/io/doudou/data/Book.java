@@ -42,7 +42,7 @@ public record Book(
     /** Stored in columns of the book's table. */
     public record Publisher(@Column(name = "publisher") String name, @Nullable String city) {}
 
-    /** A new book, which nobody has sold yet. */
+    /** A new book, with no sales yet. */
     static Book of(String title, String author, String price) {
         return new Book(
                 0,

@@ -114,7 +114,7 @@ class ConditionsTest {
         }
     }
 
-    /** The samples of its manual: values, lists, null, a function, an order and a page. */
+    /** The examples of go-doudou's manual: values, lists, null, a function, an order and a page. */
     @Test
     void allConditionsOfGoDoudouAreSupported() {
         var both = BOOK.AUTHOR.eq("Austen").and(BOOK.TITLE.in("Emma", "Dune"));
@@ -208,7 +208,7 @@ class ConditionsTest {
                                                     "Jane Austen",
                                                     book.price(),
                                                     book.version() + 1));
-            // What was read before has an old version now.
+            // The record that was read earlier now has a stale version.
             assertThatExceptionOfType(StaleRow.class)
                     .isThrownBy(() -> books.update(before.getFirst()));
         }

@@ -200,7 +200,7 @@ class DaoTest {
         var renamed = books.upsert(cheaper.withTitle("Dune Messiah"));
         assertThat(books.select(noCondition())).containsExactly(renamed);
 
-        // What the record has no value for stays: here the empty author.
+        // Columns that the record leaves unset keep their values: here the author.
         var titled = books.upsertPresent(Book.of("Dune", "", "0").withTitle("Children of Dune"));
         assertThat(titled.title()).isEqualTo("Children of Dune");
         assertThat(titled.author()).isEqualTo("Frank Herbert");
@@ -306,7 +306,7 @@ class DaoTest {
                         .toList());
         try (var all = books.stream(BOOK.AUTHOR.eq("Somebody"), BOOK.TITLE.asc())) {
             assertThat(all.next()).extracting(Book::title).isEqualTo("Book 1000");
-            // Others go on meanwhile.
+            // Other statements can run while the stream is open.
             assertThat(books.count(noCondition())).isEqualTo(1200);
             assertThat(all).hasSize(1199);
             assertThat(all.next()).isNull();
@@ -349,7 +349,7 @@ class DaoTest {
                         instant,
                         LocalDate.of(1, 1, 1),
                         LocalTime.of(23, 59, 59, 999_999_000),
-                        // In this hour no clock of Berlin runs.
+                        // This time does not exist in Berlin: daylight saving time skips it.
                         LocalDateTime.of(2026, 3, 29, 2, 30),
                         instant.atOffset(ZoneOffset.UTC),
                         instant.atZone(ZoneOffset.UTC),

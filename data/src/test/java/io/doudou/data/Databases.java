@@ -16,7 +16,7 @@ public final class Databases {
 
     private Databases() {}
 
-    /** The JDBC address of a database that nobody else uses. */
+    /** The JDBC URL of a new database for one test. */
     public static String create(Dialect dialect) {
         return switch (dialect) {
             case H2 ->

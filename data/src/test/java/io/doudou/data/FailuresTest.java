@@ -45,7 +45,7 @@ class FailuresTest {
                 assertThat(twice.constraint()).isEqualToIgnoringCase("review_author");
                 assertThat(unknown.constraint()).isEqualToIgnoringCase("review_book");
             }
-            // This MySQL reads checks, and forgets them.
+            // This MySQL version parses check constraints, but ignores them.
             if (dialect != Dialect.MYSQL) {
                 var stars = violation(() -> reviews.insert(new Review(0, book.id(), "Bob", 6, "")));
                 assertThat(stars.rule()).isEqualTo(Rule.CHECK);
@@ -73,7 +73,7 @@ class FailuresTest {
                                             () -> {
                                                 books.insert(Book.of("Dune", "Herbert", "12.50"));
                                                 server.kill();
-                                                // Who goes on learns it again, and at the end.
+                                                // Later statements and the commit fail too.
                                                 for (int i = 0; i < 2; i++) {
                                                     assertThatExceptionOfType(
                                                                     DatabaseUnavailable.class)
@@ -95,10 +95,7 @@ class FailuresTest {
         }
     }
 
-    /**
-     * Both read the balance before one of them writes it, so only one can have read what it
-     * changed.
-     */
+    /** Both transactions read the balance before either writes it, so one of them conflicts. */
     @ParameterizedTest
     @EnumSource(
             value = Dialect.class,

@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * A program brings its database up to date when it starts. It runs alone, because SQLite lets
- * programs wait for three seconds only.
+ * Migrations run at startup. This test runs in isolation, because SQLite waits only three seconds
+ * for a lock.
  */
 @Isolated
 class MigrationsTest {

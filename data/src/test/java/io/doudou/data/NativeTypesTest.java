@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A text stands for a value of any type that the database has. */
+/** A {@code String} component can hold a value of any native database type. */
 class NativeTypesTest {
 
     @Test

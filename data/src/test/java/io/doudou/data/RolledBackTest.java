@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each test finds the database as the first one did. */
+/** Each test starts with the same database content. */
 class RolledBackTest {
 
     private static final Database DATABASE = Database.at(Databases.create(Dialect.H2));
@@ -35,7 +35,7 @@ class RolledBackTest {
     void changesAreRolledBackBetweenTests() throws InterruptedException {
         assertThat(BOOKS.count(noCondition())).isOne();
         DATABASE.transaction(() -> BOOKS.insert(Book.of("Emma", "Austen", "9.99")));
-        // As the handler of a request does.
+        // Inserts on another thread, as a request handler does.
         var handler =
                 Thread.ofVirtual().start(() -> BOOKS.insert(Book.of("Ivanhoe", "Scott", "7")));
         handler.join();

@@ -146,7 +146,7 @@ class StatementsTest {
         }
     }
 
-    /** A query that nobody would wait for. */
+    /** A query that runs far longer than any timeout here. */
     private static String endless(Dialect dialect) {
         return switch (dialect) {
             case POSTGRES -> "select pg_sleep(60)";
@@ -183,7 +183,7 @@ class StatementsTest {
         throw new IllegalStateException("changed my mind");
     }
 
-    /** The lines of the log that are written meanwhile. */
+    /** Collects log lines. */
     private static final class Lines extends Handler {
         private final List<String> all = new ArrayList<>();
 

@@ -18,10 +18,10 @@ class StreamedRowsTest {
 
     private static final int PARTS = 128;
 
-    /** The view joins each part with each other. */
+    /** The view is a cross join of the parts. */
     private static final long ALL_CHARS = (long) CHARS * PARTS * PARTS;
 
-    /** Half of what the rows need. */
+    /** Half of the memory that all rows would need. */
     private static final String MEMORY = "-Xmx24m";
 
     @TempDir private Path folder;
@@ -72,7 +72,7 @@ class StreamedRowsTest {
                 .start();
     }
 
-    /** Adds up what it reads. */
+    /** Streams the rows and adds up their lengths. */
     static final class Program {
 
         public static void main(String[] arguments) {

@@ -40,7 +40,7 @@ class TimeZonesTest {
         }
     }
 
-    /** Tables of others have such columns, which MySQL shows in the zone of the session. */
+    /** Existing tables may have such columns, which MySQL returns in the session's time zone. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL"})
     void aTimeThatTheServerSetsIsTheSameInstant(Dialect dialect) {

@@ -15,7 +15,7 @@ record Attempt(StoredEvent event, Outcome outcome, @Nullable Throwable failure) 
         FAILED,
         /** The broker is still processing it. */
         LEFT_BEHIND,
-        /** It was not tried, because an earlier event failed or the program is stopping. */
+        /** It was not tried, because an earlier event is slow or the program is stopping. */
         POSTPONED
     }
 

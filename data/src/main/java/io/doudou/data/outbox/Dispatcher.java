@@ -39,7 +39,7 @@ final class Dispatcher implements AutoCloseable {
     /** The maximum number of events in flight. */
     private static final int EVENTS_MAX = 100;
 
-    /** How long a transaction waits for the broker. */
+    /** How long a round keeps its rows locked for the broker before it leaves events behind. */
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
@@ -353,7 +353,7 @@ final class Dispatcher implements AutoCloseable {
                 failure);
     }
 
-    /** Refreshes the backlog, but not after every one of many transactions. */
+    /** Refreshes the backlog; at most once a second while all deliveries succeed. */
     private void count(boolean hasFailed) {
         isCounted =
                 hasFailed

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Delivers the events of one lane sequentially: either the first event of a key, or several events
- * without a key, which continue after a failure. Some brokers block for as long as their receivers,
- * so all lanes of a round share a short timeout. An event that takes longer is "left behind", and
- * its outcome is reported later.
+ * Delivers the events of one lane (topic and key) sequentially: the oldest event of a key, or
+ * several without a key, where a failure does not stop the rest. Some brokers block until their
+ * receivers finish, so all lanes of a round share a short timeout. An event that takes longer is
+ * "left behind", and its outcome is reported later.
  */
 final class LaneDelivery implements Runnable {
 

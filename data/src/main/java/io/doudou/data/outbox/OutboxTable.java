@@ -43,7 +43,6 @@ final class OutboxTable {
 
     static final String NAME = "doudou_outbox";
 
-    /** The maximum length of a key. */
     static final int KEY_CHARS_MAX = 255;
 
     /** How long a leased event is hidden from other processes. */
@@ -265,7 +264,6 @@ final class OutboxTable {
         return clean.substring(0, Math.min(clean.length(), FAILURE_CHARS_MAX));
     }
 
-    /** Queries the current backlog. */
     Backlog backlog() {
         var all =
                 query(

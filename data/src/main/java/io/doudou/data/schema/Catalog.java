@@ -35,7 +35,7 @@ public abstract sealed class Catalog
         var dialect = Dialect.ofUrl("jdbc:" + product + ":");
         return switch (dialect) {
             case H2 -> new H2Catalog(connection);
-            // Works for both, whichever driver is used, because the server identifies itself.
+            // One catalog reads both; the product name tells them apart.
             case MARIADB, MYSQL -> new MySqlCatalog(connection, dialect);
             case POSTGRES -> new PostgresCatalog(connection);
             case SQLITE -> new SqliteCatalog(connection);
@@ -75,7 +75,6 @@ public abstract sealed class Catalog
         return query(sql, row -> new CheckDefinition(row.getString(1), row.getString(2)), table);
     }
 
-    /** Whether the table has at least one row. */
     final boolean hasRows(String table) throws SQLException {
         return !query("select 1 from " + quoted(table) + " limit 1", _ -> true).isEmpty();
     }

@@ -18,7 +18,7 @@ final class Ddl {
         this.isMySql = ColumnSql.isMySql(dialect);
     }
 
-    /** A table with its key and checks; its indexes and foreign keys come later. */
+    /** A table with its key and checks. Indexes come later, as do foreign keys except on SQLite. */
     List<String> createTable(TableDefinition table) {
         var all = new ArrayList<String>();
         all.add("create table " + name(table.name()) + " " + body(table) + tableOptions(table));
@@ -75,7 +75,6 @@ final class Ddl {
         return all;
     }
 
-    /** Replaces the comment of a table. */
     String commentOnTable(String table, String comment) {
         return isMySql
                 ? "alter table " + name(table) + " comment = " + text(comment)

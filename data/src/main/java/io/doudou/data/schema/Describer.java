@@ -102,7 +102,7 @@ public final class Describer {
                 column.comment());
     }
 
-    /** A generated key always fits a {@code long}, because no table has more rows. */
+    /** A generated or foreign {@code bigint} key fits a {@code long}, even if it is unsigned. */
     private static boolean isLongNumberOfRow(TableDefinition table, ColumnDefinition column) {
         return column.type().startsWith("bigint")
                 && (column.generated()
@@ -116,9 +116,7 @@ public final class Describer {
                 && NOW.matcher(column.options().substring("default ".length())).matches();
     }
 
-    /**
-     * {@code timestamp(6) with time zone} without its size; what stands behind others is no type.
-     */
+    /** The type name without size and modifiers, but with a trailing time zone clause. */
     private static String withZone(Matcher type) {
         return type.group(3).endsWith(" time zone") ? type.group(1) + type.group(3) : type.group(1);
     }

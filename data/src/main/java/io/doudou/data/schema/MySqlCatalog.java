@@ -77,7 +77,7 @@ final class MySqlCatalog extends Catalog {
                 case "PRIMARY" -> key.addAll(names(words.get(2)));
                 case "UNIQUE" -> indexes.add(index(words, 2, true));
                 case "KEY" -> indexes.add(index(words, 1, false));
-                // Left alone: an index without columns never equals another one.
+                // Recorded without columns, so that the planner keeps it.
                 case "FULLTEXT", "SPATIAL" ->
                         indexes.add(
                                 new IndexDefinition(SqlText.name(words.get(2)), false, List.of()));

@@ -30,8 +30,8 @@ public final class Tables {
      * Creates and extends the tables of these records. Changes that could lose data are skipped and
      * logged.
      *
-     * @throws IllegalStateException if existing rows would lack a value, or a record was not
-     *     compiled with the annotation processor
+     * @throws IllegalStateException if existing rows would lack a value, a primary key differs, or
+     *     a record was not compiled with the annotation processor
      */
     public static void update(Database database, Class<?>... records) {
         update(database, Arrays.stream(records).map(Tables::describe).toList());

@@ -58,7 +58,7 @@ final class TypeChange {
         return new HashSet<>(Arrays.asList(list.split(",", -1)));
     }
 
-    /** {@code 8,2} holds what {@code 7,2} and {@code 6,1} hold; no number means no limit. */
+    /** Whether the new size holds less: {@code 8,2} holds {@code 6,1}; no size means no limit. */
     private static boolean isSmaller(String from, String to) {
         if (to == null || from == null) {
             return to != null;

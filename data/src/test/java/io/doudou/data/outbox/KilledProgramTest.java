@@ -66,7 +66,7 @@ class KilledProgramTest {
         }
     }
 
-    /** Is killed while its broker takes an event, and while another transaction is open. */
+    /** Is killed while its broker is publishing an event and another transaction is open. */
     static final class Program {
 
         public static void main(String[] arguments) throws Exception {
@@ -84,7 +84,7 @@ class KilledProgramTest {
         }
     }
 
-    /** Never takes a message. */
+    /** A broker that blocks forever when publishing. */
     private record SlowBroker(CountDownLatch delivering) implements Broker {
 
         @Override

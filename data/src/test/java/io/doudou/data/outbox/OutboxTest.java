@@ -219,7 +219,7 @@ class OutboxTest {
                 .orElseThrow();
     }
 
-    /** The numbers are those of the last look at the table. */
+    /** The metrics lag, because they come from the dispatcher's last query of the table. */
     private void awaitWaiting(int events) {
         eventually(
                 () ->

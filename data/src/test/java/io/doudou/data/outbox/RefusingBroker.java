@@ -30,7 +30,7 @@ final class RefusingBroker implements Broker {
         refused = text;
     }
 
-    /** Has a message with this text wait until {@link #goOn} is called. */
+    /** Blocks messages with this text until {@link #goOn} is called. */
     void holdUp(String text) {
         slow = text;
     }
@@ -39,7 +39,7 @@ final class RefusingBroker implements Broker {
         goesOn.countDown();
     }
 
-    /** The texts of all that were published. */
+    /** The texts of all published messages. */
     List<String> published() {
         return published;
     }

@@ -33,7 +33,7 @@ class PlannerTest {
         }
     }
 
-    /** Every kind of change on a table that has a row, which keeps what it has. */
+    /** Every kind of change, on a table whose existing row must keep its values. */
     @ParameterizedTest
     @EnumSource(Dialect.class)
     void changesOfARecordAreDoneAndNoRowIsLost(Dialect dialect) throws Exception {
@@ -93,7 +93,7 @@ class PlannerTest {
             execute(connection, "insert into item (id, name) values (1, 'longer than ten')");
             var plan = plan(connection, narrow, false);
             assertThat(plan.obstacles()).anyMatch(each -> each.contains("count"));
-            // SQLite cuts nothing, whatever a column is declared as.
+            // SQLite never truncates values, whatever the declared type.
             if (dialect != Dialect.SQLITE) {
                 assertThat(plan.left()).anyMatch(left -> left.contains("name"));
             }
