@@ -12,7 +12,7 @@ data:
   # Health, metrics and pages for operators, at a port that no Service leads to.
   GDD_MANAGE_ENABLE: "true"
   GDD_MANAGE_PORT: "6061"
-  # How long a node that stops still serves, until no machine sends it requests.
+  # How long a stopping node keeps serving, until it is out of load balancing.
   GDD_STOP_DELAY: "10s"
   GDD_GRACE_TIMEOUT: "15s"
   GDD_MODE: "micro"
@@ -162,7 +162,7 @@ spec:
             requests:
               cpu: 250m
               memory: 512Mi
-            # Without a limit for the processor, which would stop all threads for moments.
+            # No CPU limit, because throttling pauses all threads.
             limits:
               memory: 512Mi
           securityContext:

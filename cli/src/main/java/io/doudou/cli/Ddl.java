@@ -63,12 +63,14 @@ final class Ddl implements Callable<Integer> {
     @Option(
             names = "--domain",
             paramLabel = "PACKAGE",
-            description = "With --reverse: the package of new records. Default: domain")
+            description =
+                    "With --reverse: the package of new records. A name without a dot is ignored"
+                            + " if records exist. Default: domain")
     private String domain = "domain";
 
     @Option(
             names = {"-d", "--dao"},
-            description = "Ignored, as the compiler generates the DAOs; go-doudou has it.")
+            description = "Ignored (go-doudou's flag): the compiler generates the DAOs.")
     private boolean dao;
 
     @Option(names = "--df", paramLabel = "NAME", hidden = true)

@@ -37,7 +37,7 @@ final class DdlOptions {
     @Option(
             names = "--env",
             paramLabel = "FILE",
-            description = "The file with the settings: .env, or .env.NAME over it. Default: .env")
+            description = "The settings: .env, or .env.NAME, which overrides it. Default: .env")
     private String env = ".env";
 
     /**
@@ -124,11 +124,7 @@ final class DdlOptions {
         return new Planner.Terms(allowDrop, Map.copyOf(names));
     }
 
-    /**
-     * Fails if the plan has obstacles, which the user has to resolve first.
-     *
-     * @throws Failure with all obstacles
-     */
+    /** Throws a {@link Failure} that lists the plan's obstacles, if it has any. */
     void refuseObstacles(Plan plan) {
         if (!plan.obstacles().isEmpty()) {
             throw new Failure("nothing was changed, because", plan.obstacles());

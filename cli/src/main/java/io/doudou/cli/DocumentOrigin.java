@@ -7,17 +7,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Tells which document a source was written from, by its first line. That line is the same on each
- * machine and with each access key, and differs between documents.
+ * Identifies the OpenAPI document that a source was generated from, by the source's first line.
+ * That line is the same on each machine and with each access key, and differs between documents.
  *
- * @param name of the document in that line
- * @param formerName in sources that earlier versions have written
+ * @param name the document's name in that line
+ * @param formerName its name in sources that earlier versions generated
  */
 record DocumentOrigin(String name, String formerName) {
 
     private static final String WRITTEN = "// Written by \"doudou svc http client\" from ";
 
-    /** Query parameters with credentials, among them those of signed addresses of the clouds. */
+    /** Query parameters with credentials, including those of cloud providers' signed URLs. */
     private static final Pattern CREDENTIAL =
             Pattern.compile(
                     "(?i)([^=]*(key|token|secret|passw|auth|credential|signature|session|expires)[^=]*"
@@ -33,15 +33,17 @@ record DocumentOrigin(String name, String formerName) {
         return new DocumentOrigin(path, path);
     }
 
-    /** A file elsewhere, whose folder differs between machines and whose name is often common. */
+    /**
+     * A file outside the project, by name and title, because its folder differs between machines.
+     */
     static DocumentOrigin outside(Path file, String title) {
         var name = String.valueOf(file.getFileName());
         return new DocumentOrigin(title.isBlank() ? name : name + " (" + title.strip() + ")", name);
     }
 
     /**
-     * A document of a server. Its query may be all that tells two documents apart, and may hold
-     * secrets under any name: known credentials do not count, and the rest is only a hash.
+     * A document at a URL. The query may be all that tells two documents apart, and may hold
+     * secrets under any name, so known credentials are dropped and the rest is hashed.
      */
     static DocumentOrigin ofAddress(String address) {
         var plain = withoutQuery(address);
@@ -63,7 +65,7 @@ record DocumentOrigin(String name, String formerName) {
         return address.replaceFirst("\\?.*", "").replaceFirst("//[^/@]*@", "//");
     }
 
-    /** The name of the document in the first line of a source; empty for a class of the user. */
+    /** The name of the document in the first line of a source; empty for a hand-written source. */
     static Optional<String> nameIn(String source) {
         return source.lines()
                 .findFirst()

@@ -66,7 +66,7 @@ final class Http implements Callable<Integer> {
         this.terminal = context.terminal();
     }
 
-    /** The same for a new project of an OpenAPI document, which also gets tests of its examples. */
+    /** The command for a project created from an OpenAPI document; it also generates tests. */
     static Http withTests(CommandContext context, ExampleLogins logins) {
         return new Http(context, Optional.of(logins));
     }
@@ -135,7 +135,7 @@ final class Http implements Callable<Integer> {
         if (!service.equals(home + "." + type)) {
             text.append("import ").append(service).append(";\n\n");
         }
-        text.append("/** Answers the calls of {@link ").append(type).append("}. */\n");
+        text.append("/** The implementation of {@link ").append(type).append("}. */\n");
         text.append("public final class ").append(type).append("Impl implements ");
         return SourceText.of(file, text.append(type).append(" {\n}\n").toString());
     }

@@ -34,7 +34,7 @@ final class ImageProgram {
         this(context, Optional.ofNullable(System.getProperty("doudou.image")));
     }
 
-    /** A program with this class path; empty when it is missing. */
+    /** Uses this class path of {@code doudou-image}, which is empty if it is not installed. */
     ImageProgram(CommandContext context, Optional<String> classPath) {
         this.context = context;
         this.terminal = context.terminal();

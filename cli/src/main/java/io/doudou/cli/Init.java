@@ -58,7 +58,7 @@ final class Init implements Callable<Integer> {
     @Option(
             names = "--db",
             description =
-                    "Keep the users in a database: a file at first, any server by one setting.")
+                    "Store the data in a database: a file at first, any server by one setting.")
     private boolean database;
 
     @Option(
@@ -96,7 +96,7 @@ final class Init implements Callable<Integer> {
         return 0;
     }
 
-    /** Creates the project of a document, lets it respond with examples, and writes its tests. */
+    /** Creates a project from an OpenAPI document, with example responses and tests. */
     private int serve(Path document) throws IOException {
         checkAlone();
         var project = new NewProject(folder, packageName, false, Optional.empty());

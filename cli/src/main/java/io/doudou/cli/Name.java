@@ -51,7 +51,7 @@ final class Name implements Callable<Integer> {
     @Option(
             names = {"-o", "--omitempty"},
             description =
-                    "Known from go-doudou; the compiler option -Adoudou.omitEmpty=true does it.")
+                    "Ignored (go-doudou's flag): use the compiler option -Adoudou.omitEmpty=true.")
     private boolean omitEmpty;
 
     Name(CommandContext context) {

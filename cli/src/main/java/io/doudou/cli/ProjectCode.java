@@ -77,11 +77,7 @@ final class ProjectCode {
         return javac.analyze(sources, classPath, resources, List.of(), reading);
     }
 
-    /**
-     * Fails unless the project has service interfaces without errors.
-     *
-     * @throws Failure when the interfaces have errors, or there are none
-     */
+    /** Throws a {@link Failure} unless the project has service interfaces without errors. */
     void check(Plan plan) {
         var problems = plan.problems();
         if (!problems.isEmpty()) {

@@ -24,8 +24,8 @@ import java.util.concurrent.Callable;
 
 /**
  * The command {@code doudou svc proto}: writes a {@code .proto} file for each service and topic
- * interface, with a file of its field numbers. Writes nothing if one of them would be incompatible
- * with its previous file.
+ * interface, with a file of its field numbers. Writes nothing if a change is incompatible with the
+ * recorded fields.
  */
 @Command(
         name = "proto",

@@ -42,7 +42,8 @@ final class Reverse {
 
     /**
      * @param prefix selects the tables to read, and is omitted from the record names
-     * @param folder the package of new records: fully qualified, or relative to the program's
+     * @param folder the package of new records: a name with a dot is taken as it is; any other is
+     *     relative to the main class's package, and used only if the project has no records yet
      */
     Reverse(
             Terminal terminal,
@@ -132,7 +133,7 @@ final class Reverse {
         return home.isEmpty() ? name : home + "." + name;
     }
 
-    /** The module that has the package, else that of the program. */
+    /** The module that has the package, else the one with the main class. */
     private Module module(String home) {
         return project.modules().stream()
                 .filter(
@@ -149,7 +150,7 @@ final class Reverse {
                 .orElse(project.modules().getFirst());
     }
 
-    /** The package for new records: that of existing records, else a new one. */
+    /** The package for new records: a qualified one, else that of other records, else a new one. */
     private String home() {
         if (folder.contains(".")) {
             return folder;

@@ -29,7 +29,7 @@ final class RunningService implements AutoCloseable {
     /**
      * Starts a service and waits until it is ready.
      *
-     * @throws Failure when it ends before, or takes too long
+     * @throws Failure when it exits first, or is not ready in time
      */
     static RunningService start(Supplier<Process> starts, Terminal terminal, String address)
             throws InterruptedException {
@@ -78,9 +78,9 @@ final class RunningService implements AutoCloseable {
     }
 
     /**
-     * Waits for Ctrl-C, which the service gets, too.
+     * Waits until the service exits or Ctrl-C stops it.
      *
-     * @param last runs after that
+     * @param last runs only after Ctrl-C
      * @return the exit status of the service
      */
     int stay(Runnable last) throws InterruptedException {

@@ -45,7 +45,7 @@ final class Tour {
         this.java = java(context);
     }
 
-    /** The {@code java} command if it can run the service, else the path of the present one. */
+    /** {@code java} if that starts the running JDK, else the full path of this JDK's launcher. */
     private static String java(CommandContext context) {
         var own = Path.of(System.getProperty("java.home"), "bin", "java");
         return context.shell().find("java").filter(it -> isSameFile(it, own)).isPresent()

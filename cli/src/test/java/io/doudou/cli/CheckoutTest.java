@@ -97,7 +97,7 @@ class CheckoutTest {
         assertThat(run("svc", "push", "-r", "x")).contains(program);
     }
 
-    /** A jar without classes, which finds them where this test has them. */
+    /** Writes a jar without classes, whose manifest points to those of this test. */
     private static void packEcho(Path jar) throws IOException {
         var manifest = new Manifest();
         var attributes = manifest.getMainAttributes();

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class ClusterStandIn implements AutoCloseable {
 
-    /** By API group; the nameless one has the path {@code /api/v1}. */
+    /** Resource kinds by API group; the core group has no name and the path {@code /api/v1}. */
     private static final Map<String, List<String>> KINDS =
             Map.of(
                     "",
@@ -110,7 +110,7 @@ final class ClusterStandIn implements AutoCloseable {
         if (type.contains("apply-patch")) {
             return store(path, body, query);
         }
-        // Of other changes only the fact counts here.
+        // Other patches only increase the generation.
         var changed =
                 objects.computeIfPresent(
                         path, (_, it) -> new Stored(it.text(), it.generation() + 1));
@@ -150,7 +150,7 @@ final class ClusterStandIn implements AutoCloseable {
                 .collect(joining(",", "{\"kind\": \"List\", \"items\": [", "]}"));
     }
 
-    /** What kubectl asks first: which kinds of objects there are, and how it may change them. */
+    /** The discovery documents that kubectl requests first: the kinds and their operations. */
     private static Map<String, String> documents() {
         var documents = new HashMap<String, String>();
         var groups = new ArrayList<String>();

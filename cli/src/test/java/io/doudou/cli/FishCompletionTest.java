@@ -40,7 +40,7 @@ class FishCompletionTest {
         return run.output();
     }
 
-    /** Without descriptions, which stand behind a tab. */
+    /** The completions without their descriptions, which follow a tab. */
     private List<String> offered(String fish, Path script, String typed)
             throws IOException, InterruptedException {
         var command = "source " + script + "; complete -C '" + typed + "'";

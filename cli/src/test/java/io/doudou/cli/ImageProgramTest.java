@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The program that pushes images, replaced by one that fails. */
+/** Tests {@link ImageProgram} with a fake {@code doudou-image} that fails. */
 @DisabledOnOs(OS.WINDOWS)
 class ImageProgramTest {
 
@@ -37,7 +37,7 @@ class ImageProgramTest {
         assertThat(cache).hasContent("of an earlier push");
     }
 
-    /** It lacks the classes that a push needs after the one that failed. */
+    /** Such a cache would lack most of the classes that a successful push needs. */
     @Test
     void theCacheOfAFirstPushThatFailsIsRemoved() {
         var cache = folder.resolve("image.aot");

@@ -23,7 +23,7 @@ final class KubectlStandIn {
         program.toFile().setExecutable(true);
     }
 
-    /** What it prints for commands that begin so: each text once, the last one from then on. */
+    /** Scripts the output for commands with this prefix: each once, then the last one forever. */
     KubectlStandIn answer(String command, String... outputs) throws IOException {
         for (var output : outputs) {
             add(command, 0, output, "");
@@ -59,12 +59,12 @@ final class KubectlStandIn {
         return Files.readAllLines(home.resolve("calls"));
     }
 
-    /** What it was given by its input. */
+    /** The text that it received on standard input. */
     String input() throws IOException {
         return Files.readString(home.resolve("input"));
     }
 
-    /** The programs of this machine, and this kubectl instead of another one. */
+    /** The real shell, with this fake in place of {@code kubectl}. */
     Shell shell() {
         return new ChangedShell(this::real);
     }

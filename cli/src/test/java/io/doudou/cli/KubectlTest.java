@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/** The real kubectl understands what the commands tell it. */
+/** Runs the commands with the real kubectl against a fake API server. */
 class KubectlTest {
 
     private static final RequiredTool KUBECTL = RequiredTool.conda("kubectl");
@@ -67,7 +67,7 @@ class KubectlTest {
         return CommandRun.of(new ChangedShell(this::real), folder, words).output();
     }
 
-    /** With no configuration but that of the stand-in, so that it reaches no other cluster. */
+    /** Uses only the fake server's configuration, so that kubectl reaches no other cluster. */
     private Program real(Program program) {
         var words = new ArrayList<>(program.words());
         assertThat(words.getFirst()).isEqualTo("kubectl");

@@ -89,7 +89,7 @@ class OneFileTest {
                 .doesNotContain("not");
     }
 
-    /** Says that a library is missing, which it forgets only when it is told to. */
+    /** A fake Maven that reports a cached failed lookup unless it gets --update-snapshots. */
     private record ForgetfulMaven(List<String> asked) implements Shell {
 
         @Override

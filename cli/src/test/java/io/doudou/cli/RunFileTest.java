@@ -18,9 +18,9 @@ class RunFileTest {
 
     private static final String GREETING = "/greeting?name=Ada";
 
-    /** Windows writes such a file, and people name it so; a file beside it does not matter. */
+    /** The file has a byte order mark, CRLF, spaces in its name and a broken neighbour. */
     @Test
-    @DisabledOnOs(OS.WINDOWS) // there are no signals that a process could answer with a status
+    @DisabledOnOs(OS.WINDOWS) // Windows has no signals to stop a process gracefully.
     void aFileIsADocumentedServiceThatFollowsItsChanges(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("Broken.java"), "class Hello {");
         var hello = Files.readString(Path.of("../examples/Hello.java"));

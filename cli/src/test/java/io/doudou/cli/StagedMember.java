@@ -50,7 +50,7 @@ final class StagedMember implements AutoCloseable {
     private final List<NodeState> table = new ArrayList<>();
 
     /**
-     * @param name the name that it responds to, beside an empty one
+     * @param name its node name; it also responds to pings without a name
      */
     StagedMember(Envelope envelope, String name) throws IOException {
         this.envelope = envelope;

@@ -7,7 +7,7 @@ import io.doudou.registry.Sighting;
  *
  * @param state its status and services, as the registry page shows them
  * @param home the address of its gossip port
- * @param incarnation how often it had to announce itself again
+ * @param incarnation a counter that the member raises to refute a suspicion or to announce a change
  */
 public record ClusterMember(Sighting state, Seed home, long incarnation) {
 

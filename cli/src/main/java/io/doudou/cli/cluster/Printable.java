@@ -3,8 +3,8 @@ package io.doudou.cli.cluster;
 import java.util.HexFormat;
 
 /**
- * Removes control characters from text of other machines, because a terminal would execute them:
- * clear the screen, or type copied text again.
+ * Masks control characters in text from other machines, because a terminal would act on them, for
+ * example by clearing the screen or injecting input.
  */
 final class Printable {
 

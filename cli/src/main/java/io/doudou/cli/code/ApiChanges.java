@@ -200,7 +200,6 @@ public final class ApiChanges {
         };
     }
 
-    /** The text of a file. */
     private static final class Source extends SimpleJavaFileObject {
 
         private final String text;

@@ -23,7 +23,7 @@ import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
 /**
- * Writes the first test of a service that was made of an OpenAPI document. The test starts the
+ * Writes the first test of a service generated from an OpenAPI document. The test starts the
  * service, and calls each method over HTTP through the typed client.
  */
 public final class ExampleTests {
@@ -101,7 +101,7 @@ public final class ExampleTests {
                 .collect(Collectors.joining());
     }
 
-    /** Without those of values that were only tried. */
+    /** The imports that the body uses; discarded example values may have registered others. */
     private String imports(String body) {
         return names.newImports().stream()
                 .filter(it -> isUsed(it.substring(it.lastIndexOf('.') + 1), body))

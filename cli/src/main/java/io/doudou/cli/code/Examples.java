@@ -32,12 +32,12 @@ final class Examples {
     /** The text of files and streams. */
     static final String CONTENT = "An example.";
 
-    /** Records within fewer others than this have an example wherever they are. */
+    /** Records nested less deeply than this always get an example. */
     static final int FULL_DEPTH = 2;
 
     /**
-     * Beyond these records in one example, deeper ones are left out where they may be. Types that
-     * all refer to one another would otherwise make a method larger than Java allows.
+     * Once an example has this many records, optional deeper ones are left out. Types that all
+     * refer to one another would otherwise make a method larger than Java allows.
      */
     private static final int RECORDS_MAX = 30;
 
@@ -178,7 +178,7 @@ final class Examples {
                                 it.isSent()
                                         ? boxes().areSame(it.type(), wanted.type())
                                         : types.isSameType(it.type(), wanted.type()))
-                // A record's key must not be used for nested records.
+                // Values of the request are not copied into nested records.
                 .filter(it -> it.isSent() ? wanted.inside().size() < 2 : !isNullable(it))
                 .map(
                         it ->

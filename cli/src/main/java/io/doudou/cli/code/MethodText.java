@@ -47,7 +47,7 @@ final class MethodText {
      *
      * @param method as the interface declares it
      * @param owner the class that the method is added to
-     * @param indent what stands before each member of that class
+     * @param indent the indentation of that class's members
      * @param step one step of indentation
      */
     String of(ExecutableElement method, DeclaredType owner, String indent, String step) {

@@ -41,8 +41,8 @@ public final class ServiceCode {
     private static final String TOPIC = "io.doudou.service.Topic";
 
     /**
-     * Compiler errors that adding methods solves: a method is missing, is no longer in the
-     * interface, or has another return type.
+     * Compiler errors of an outdated implementation, which do not stop the command: a method is
+     * missing, is no longer in the interface, or has another return type.
      */
     private static final Set<String> BEHIND =
             Set.of(

@@ -172,7 +172,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
     }
 
     /**
-     * The component of the same name as the variable, or without the name of the record: {@code
+     * The key component, named like the path variable, with or without the record's name: {@code
      * number} for {@code issueNumber}, and {@code id} for {@code issue} itself.
      */
     private static Optional<RecordComponentElement> key(

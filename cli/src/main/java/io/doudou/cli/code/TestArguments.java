@@ -20,8 +20,8 @@ import javax.lang.model.util.Types;
 
 /**
  * Writes short arguments that a service accepts. Unlike {@link Examples} it checks each value
- * against its constraints, and has none where it is not sure. Optional objects within others are
- * left out.
+ * against its constraints, and returns none if it cannot be sure that a value is valid. Optional
+ * objects within others are left out.
  */
 final class TestArguments {
 
@@ -52,11 +52,11 @@ final class TestArguments {
     }
 
     /**
-     * The place of a value.
+     * A parameter, component or element that needs a value.
      *
-     * @param example the example for a value without parts
+     * @param example supplies the example for a scalar value
      * @param isText whether it is sent as a text and not within JSON
-     * @param depth the number of values around it
+     * @param depth its nesting depth
      */
     private record Place(
             TypeMirror type,
@@ -90,7 +90,7 @@ final class TestArguments {
         return orNull(place, value(place).filter(it -> it.flat().length() <= CHARACTERS_MAX));
     }
 
-    /** Whether values of a type have other values in them. */
+    /** Whether a type is a container, a record or a sealed interface. */
     boolean hasParts(TypeMirror type) {
         return CONTAINERS.contains(boxes.name(type))
                 || boxes.element(type)
@@ -150,7 +150,7 @@ final class TestArguments {
         return literal.substring(1, literal.length() - 1).translateEscapes();
     }
 
-    /** Paths and headers do not keep every text: an empty one, dots alone, spaces at its ends. */
+    /** Paths and headers cannot carry every text: an empty one, only dots, outer spaces. */
     private static boolean isValid(String text, Place place) {
         boolean isKept = text.matches("(?=.*\\w)[!-~]([ -~]*[!-~])?");
         return place.limits().allows(text) && (isKept || !place.isText());

@@ -30,7 +30,7 @@ final class TestAssertions {
 
     private static final int ASSERTIONS_MAX = 3;
 
-    /** Types whose values are equal to what was sent. */
+    /** Types whose values are still equal after a round trip through JSON. */
     private static final Set<String> COMPARED =
             Set.of(
                     "java.lang.String",

@@ -34,12 +34,12 @@ final class TestMethodText {
     private final List<StoredResource> stores;
     private final Set<String> loginNames;
 
-    /** The segments of all paths, which a variable must not be equal to. */
+    /** The segments of all paths; a path variable with such a value could match another route. */
     private final Set<String> segments;
 
     /**
-     * @param methods all of the service
-     * @param loginNames of the headers, cookies and query parameters with a key, in lower case
+     * @param methods all methods of the service
+     * @param loginNames the headers, cookies and query parameters with API keys, in lower case
      */
     TestMethodText(
             Types types, TypeNames names, List<ExecutableElement> methods, Set<String> loginNames) {
@@ -78,7 +78,7 @@ final class TestMethodText {
                 .filter(it -> !isInPath || !segments.contains(letters(lastWord(it))));
     }
 
-    /** Whether a parameter is in the place of the caller's key, or of a header of HTTP itself. */
+    /** Whether a parameter collides with the caller's API key or with a standard HTTP header. */
     private boolean isReserved(VariableElement parameter) {
         return loginNames.contains(parameter.getSimpleName().toString().toLowerCase(Locale.ROOT))
                 || parameter.getAnnotationMirrors().stream()
@@ -87,7 +87,7 @@ final class TestMethodText {
                         .anyMatch(it -> loginNames.contains(it) || OF_HTTP.matcher(it).matches());
     }
 
-    /** A text, a whole number or the name of a constant. */
+    /** The value as it appears in a path: a string, an integer or the name of an enum constant. */
     private static String lastWord(Expression value) {
         return value.flat().replaceFirst("^[^\"]*\\.", "").replaceFirst("(?<=\\d)L$", "");
     }

@@ -29,7 +29,7 @@ public final class Kubectl {
 
     private static final Pattern NO_NAMESPACE = Pattern.compile("namespaces \"[^\"]*\" not found");
 
-    /** The timeout for reads, which kubectl tries five times. Changes have no timeout. */
+    /** The timeout for {@code get}, which kubectl tries five times. Other commands have none. */
     private static final List<String> SOON = List.of("--request-timeout=10s");
 
     private static final int ERRORS_MAX = 10;

@@ -85,7 +85,7 @@ final class ManifestText {
         return all.isEmpty() ? "" : "\n      env:\n" + indented(8, all);
     }
 
-    /** The data of the ConfigMap, in the order in which people read them. */
+    /** The entries of the ConfigMap, with comments. */
     private String configuration(boolean isCluster) {
         var lines = new StringBuilder();
         add(lines, "GDD_PORT", String.valueOf(settings.port()));
@@ -96,7 +96,7 @@ final class ManifestText {
         add(lines, "GDD_MANAGE_PORT", String.valueOf(settings.managePort()));
         comment(
                 lines,
-                "How long a node that stops still serves, until no machine sends it requests.");
+                "How long a stopping node keeps serving, until it is out of load balancing.");
         add(lines, "GDD_STOP_DELAY", seconds(settings.stopDelay()));
         add(lines, "GDD_GRACE_TIMEOUT", seconds(settings.grace()));
         if (isCluster) {

@@ -49,7 +49,7 @@ public final class Manifests {
      * is not recreated while the other exists.
      *
      * @param project the folder with the service's {@code .env}
-     * @param service as {@link #serviceName} says
+     * @param service the result of {@link #serviceName}
      * @param image such as {@code registry.example/usersvc:v1}
      * @throws Failure when a file cannot be read or written, or has no image
      */

@@ -48,7 +48,7 @@ final class PodSettings {
     /** Credentials in a URL: {@code redis://user:password@host}. */
     private static final Pattern LOGIN = Pattern.compile("(?i).*(://[^/?#\\s]*@|[?&;]password=).*");
 
-    /** An address that leads to the machine itself, or a database in a file or in memory. */
+    /** A loopback address, or a database in a file or in memory. */
     private static final Pattern LOCAL =
             Pattern.compile(
                     "(?i)(.*[^a-z0-9.-])?(localhost|127\\.\\d+\\.\\d+\\.\\d+|\\[?::1]?|0\\.0\\.0\\.0)"

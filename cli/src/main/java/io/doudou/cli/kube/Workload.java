@@ -72,14 +72,14 @@ record Workload(JsonValue json) {
         return isSeen() && done() >= wanted() && status("replicas") <= wanted();
     }
 
-    /** Whether the cluster has given up. */
+    /** Whether the rollout has exceeded its progress deadline. */
     boolean isStuck() {
         return isSeen()
                 && json.at("status", "conditions").items().stream()
                         .anyMatch(it -> it.at("reason").text().equals("ProgressDeadlineExceeded"));
     }
 
-    /** Why the cluster makes no pods, such as a quota that is used up. */
+    /** Why the cluster cannot create pods, such as an exhausted quota. */
     List<String> refusals() {
         return json.at("status", "conditions").items().stream()
                 .filter(it -> it.at("type").text().equals("ReplicaFailure"))

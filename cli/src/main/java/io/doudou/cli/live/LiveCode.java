@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 /**
  * Runs one version of the service's code at a time in this process. The libraries stay loaded; for
  * each version the project's classes are loaded by a new class loader, after the previous version
- * was stopped and has released its resources. Not thread-safe.
+ * has stopped, or two seconds have passed. Not thread-safe.
  */
 final class LiveCode implements AutoCloseable {
 
-    /** The longest wait for the previous version to finish. */
+    /** The longest wait for the previous version's shutdown, and again for its main thread. */
     private static final Duration STOP_MAX = Duration.ofSeconds(1);
 
     private static final String OWN = LiveCode.class.getPackageName();
@@ -126,7 +126,7 @@ final class LiveCode implements AutoCloseable {
             return lines.subList(0, end);
         }
 
-        /** The thread may still be running; its classes are unloaded when it ends. */
+        /** Waits for the main thread, and closes the class loader only if that has ended. */
         void end() throws InterruptedException {
             thread.join(STOP_MAX);
             if (!thread.isAlive()) {

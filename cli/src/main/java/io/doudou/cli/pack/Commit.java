@@ -12,7 +12,7 @@ import java.util.List;
  * The current Git commit of a project.
  *
  * @param revision its hash, with {@code -dirty} when files differ from it
- * @param time when it was made, in seconds
+ * @param time the commit time
  */
 public record Commit(String revision, Instant time) {
 
@@ -33,7 +33,7 @@ public record Commit(String revision, Instant time) {
         return new Commit(words[0] + (isChanged(folder, shell) ? "-dirty" : ""), time);
     }
 
-    /** Every push changes the Kubernetes files, which are no part of the image. */
+    /** Ignores the Kubernetes files, which every push changes and the image does not contain. */
     private static boolean isChanged(Path folder, Shell shell) {
         var difference =
                 Program.in(folder, "git", "diff", "--quiet", "HEAD", "--", ".")

@@ -18,7 +18,7 @@ final class ContentTime {
 
     private static final Instant FIRST = Instant.parse("2000-01-01T00:00:00Z");
 
-    /** Eight years. */
+    /** Spreads the times over about eight years. */
     private static final int SECONDS_MASK = (1 << 28) - 1;
 
     private ContentTime() {}

@@ -54,7 +54,7 @@ final class Fingerprint {
         Files.writeString(file, now);
     }
 
-    /** Work that takes long. */
+    /** The work whose result is cached. */
     interface Work {
         void run() throws IOException;
     }

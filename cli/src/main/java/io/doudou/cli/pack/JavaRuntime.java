@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A Java runtime with the modules that a service needs, made from the JDK of this process. */
+/** A Java runtime with a fixed set of JDK modules, linked from the JDK of this process. */
 public final class JavaRuntime {
 
     /** Includes modules that libraries use without declaring them, such as cipher providers. */

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A packed service as a container image: the same as the {@code Dockerfile} of a new project. */
+/**
+ * A packed service as a container image, with the user, port and environment of a new project's
+ * {@code Dockerfile}.
+ */
 public final class ServiceImage {
 
     /** Has a Java runtime. */

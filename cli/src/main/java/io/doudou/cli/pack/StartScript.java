@@ -35,7 +35,7 @@ public final class StartScript {
         return write("bin/" + service.name(), text, "rwxr-xr-x");
     }
 
-    /** An older JVM would complain about one of its options. */
+    /** Script lines that require Java 25; an older JVM would only report an unknown option. */
     private String installedJava() {
         return """
         ${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -73,7 +73,7 @@ public final class StartScript {
         StateDirectory=%1$s
         WorkingDirectory=/var/lib/%1$s
         Restart=on-failure
-        # The JVM ends with 143 when it is told to stop. Longer than GDD_GRACE_TIMEOUT.
+        # 143: ended by SIGTERM. The timeout is longer than GDD_GRACE_TIMEOUT.
         SuccessExitStatus=143
         TimeoutStopSec=30
         NoNewPrivileges=yes

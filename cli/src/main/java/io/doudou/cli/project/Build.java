@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Compiles changed modules of a project in this process, much faster than Maven, if its build
- * consists only of Java sources and the generator. Writes to the same folders as Maven. A failed
- * compilation changes no class. Not thread-safe.
+ * consists only of Java sources and the generator. Writes to the same folders as Maven. A module
+ * that fails to compile keeps its classes. Not thread-safe.
  */
 public final class Build {
 
@@ -133,7 +133,7 @@ public final class Build {
         }
     }
 
-    /** The messages of a build. After errors no class was changed. */
+    /** The messages of a build. Modules before the first failing one were still written. */
     public record Outcome(List<Message> messages) {
 
         public boolean succeeded() {

@@ -76,7 +76,7 @@ public final class ExampleLogins {
         };
     }
 
-    /** The login setting of a client that gets in: {@code bearer example-key}. */
+    /** The login setting of a client that passes authentication: {@code bearer example-key}. */
     public String ofCaller() {
         return places.isEmpty() ? "basic " + EXAMPLE : places.getFirst() + " " + SECRET;
     }

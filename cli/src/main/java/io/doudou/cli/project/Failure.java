@@ -3,8 +3,8 @@ package io.doudou.cli.project;
 import java.util.List;
 
 /**
- * A command failed for a reason that the user can change: a sentence that says what to do, details
- * such as {@code file:line: message}, and the exit status.
+ * An error that the user can fix: a sentence that says what to do, details such as {@code
+ * file:line: message}, and the exit status.
  */
 public final class Failure extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -12,11 +12,11 @@ import java.util.Optional;
 public record GrownFile(JavaFile file, String doudouVersion) {
 
     /**
-     * Creates the project, as {@link NewProject} does, with the package that the file has.
+     * Describes the project to create, by default with the file's package. Writes nothing.
      *
      * @param folder as the user typed it
      * @param packageName empty: that of the file, or one made from the folder's name
-     * @throws Failure when the file has errors in syntax, or nothing to start
+     * @throws Failure when the file has syntax errors, or a main method outside a class
      */
     public NewProject project(String folder, Optional<String> packageName) {
         var types = FileTypes.of(file);

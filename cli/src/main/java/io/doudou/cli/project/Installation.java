@@ -46,7 +46,7 @@ public record Installation(Path home) {
         return home.resolve("lib").resolve("doudou-live.jar");
     }
 
-    /** The JVM flag with which the script uses, or makes, a cache of the classes of services. */
+    /** The JVM flag from the start script that uses or creates the class cache of services. */
     public Optional<String> runnerFlag() {
         return Optional.ofNullable(System.getProperty("doudou.runner.flag"));
     }
@@ -60,7 +60,7 @@ public record Installation(Path home) {
     }
 
     /**
-     * Puts the libraries where Maven keeps all others.
+     * Copies the release's libraries to the local Maven repository.
      *
      * @return whether this program belongs to a release
      */

@@ -55,7 +55,7 @@ public record LocalRepository(Path folder) {
         return new LocalRepository(folder.resolve("repository"));
     }
 
-    /** Copies the libraries of a release that are not there yet. */
+    /** Copies the libraries of a release that are missing or differ. */
     public void add(Installation release) throws IOException {
         var source = release.home().resolve("repository");
         try (var files = Files.walk(source)) {

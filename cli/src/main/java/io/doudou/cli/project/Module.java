@@ -24,7 +24,7 @@ public record Module(Path folder, Pom pom) {
         return pom.version();
     }
 
-    /** The class with the main method, if this module is a program. */
+    /** The main class, from the POM property {@code doudou.main}; empty for a library. */
     public Optional<String> mainClass() {
         return Optional.ofNullable(pom.properties().get("doudou.main")).filter(it -> !it.isEmpty());
     }

@@ -30,7 +30,7 @@ import javax.xml.parsers.ParserConfigurationException;
  * @param modules folders of the modules, relative to the file
  * @param properties names and values as written
  * @param dependencies artifact ids of all dependencies
- * @param needs the same dependencies with everything that is said of them
+ * @param needs the same dependencies with their coordinates and scopes
  * @param sections names of the elements directly below the root
  * @param build names of all elements of the build section
  * @param compilerArguments additional arguments of the compiler

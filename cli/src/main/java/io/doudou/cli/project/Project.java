@@ -22,8 +22,7 @@ public record Project(Path root, List<Module> modules, Path home) {
     private static final String GENERATOR = "-Adoudou.";
 
     /**
-     * Finds the project of a folder: the folder itself, or the first one above it whose modules
-     * include it.
+     * Finds the outermost Maven project that includes the module in this folder.
      *
      * @throws Failure when there is none
      */
@@ -99,7 +98,7 @@ public record Project(Path root, List<Module> modules, Path home) {
      * The module with the main class. It may depend on others with one, when several services run
      * in one process.
      *
-     * @throws Failure when there is none at home, or more than one
+     * @throws Failure when {@code home} has none, or more than one
      */
     public Module program() {
         var programs = programsBelow(home);
@@ -154,7 +153,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         return other.folder().startsWith(module.folder());
     }
 
-    /** The outermost folder without another program. */
+    /** The outermost folder that contains this program and no other. */
     private Path homeOf(Module program) {
         var home = program.folder();
         for (var above = home.getParent();

@@ -72,7 +72,7 @@ public final class Skeleton {
         return new Skeleton(values, "module-index");
     }
 
-    /** An optional part of a file; it ends with a line break. */
+    /** An optional part of a file, with a line break before it and none after it. */
     private static String part(String name) {
         return "\n" + template(name).stripTrailing().replaceFirst("^\n", "");
     }

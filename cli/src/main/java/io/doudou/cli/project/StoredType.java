@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /**
- * The type of the things that a new service stores, guessed from its name: {@code UserService} has
- * users, {@code Orders} has orders, and a {@code Catalog} has items.
+ * The entity type that a new service stores, guessed from its name: {@code UserService} has users,
+ * {@code Orders} has orders, and a {@code Catalog} has items.
  *
- * @param type one of them, as a Java type: {@code User}
+ * @param type its Java name: {@code User}
  */
 public record StoredType(String type) {
 

@@ -1,5 +1,5 @@
 /**
- * The seed node that {@code doudou run} starts: a cluster member without services.
+ * The seed node that {@code doudou} starts without a command: a cluster member without services.
  *
  * <p>Beside {@code live}, this is the only package of the command line that uses {@code app} and
  * {@code http}. Begin with {@link io.doudou.cli.seed.SeedProgram}.

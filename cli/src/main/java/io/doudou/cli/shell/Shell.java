@@ -13,7 +13,7 @@ public interface Shell {
     }
 
     /**
-     * Runs a program without input, and waits for it; an interrupt kills it.
+     * Runs a program without input, and waits until it has closed its output and exited.
      *
      * @throws MissingProgram when there is no such program
      */
@@ -32,7 +32,7 @@ public interface Shell {
 
     /**
      * Runs a program with this input to its end, and keeps its output apart from its errors, for
-     * programs that write JSON. Blocks; an interrupt ends the program.
+     * programs that write JSON. Blocks.
      *
      * @throws MissingProgram when there is no such program
      */

@@ -105,7 +105,7 @@ final class SystemShell implements Shell {
         return Redirect.from(new File(SearchPath.WINDOWS ? "NUL" : "/dev/null"));
     }
 
-    /** Kills a process when the block that started it ends. */
+    /** Terminates a process and its descendants when the block that started it ends. */
     private record Ended(Process it) implements AutoCloseable {
         @Override
         public void close() {

@@ -85,8 +85,8 @@ public final class CrudText {
                     /**
                      * One page of the %many%.
                      *
-                     * @param text that some column has in it; left out: all %many%
-                     * @param order names of columns, with a minus in front for the last first
+                     * @param text to search for in the columns; left out: all %many%
+                     * @param order names of columns, with a leading minus for descending order
                      * @param page number of the page, from 1
                      * @param size %many% on a page; left out: 20
                      */
@@ -213,7 +213,7 @@ public final class CrudText {
                 .replace("%tables%", tables.classes(packageName));
     }
 
-    /** The call that serves it in the main class, where {@code database} is a variable. */
+    /** The {@code .serve(...)} call for the main class, given the name of its database variable. */
     public String serving(String database) {
         return ".serve(%1$sRoutes.of(new %1$sImpl(%2$sDao.of(%3$s))))"
                 .formatted(service, type, database);

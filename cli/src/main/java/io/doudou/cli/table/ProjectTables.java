@@ -46,11 +46,7 @@ public record ProjectTables(
         return new ProjectTables(records, DatabaseAddress.of(settings, project.home()), libraries);
     }
 
-    /**
-     * Fails if no record has a table.
-     *
-     * @throws Failure when no record has a table
-     */
+    /** Throws a {@link Failure} if no record has a table. */
     public void refuseNone() {
         if (records.isEmpty()) {
             throw new Failure(

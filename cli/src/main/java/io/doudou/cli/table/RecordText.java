@@ -78,7 +78,7 @@ public final class RecordText {
         return SourceVersion.isName(name) ? name : "Table" + name;
     }
 
-    /** Splits a name into words joined by underscores; {@code UNIT_PRICE} has only two. */
+    /** Joins the words of a name by underscores, and lower-cases names like {@code UNIT_PRICE}. */
     private static String words(String name) {
         var words = name.replaceAll("[^\\p{L}\\p{N}]+", "_");
         return words.equals(words.toUpperCase(Locale.ROOT))

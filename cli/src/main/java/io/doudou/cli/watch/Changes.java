@@ -92,8 +92,8 @@ final class Changes implements AutoCloseable {
     }
 
     /**
-     * Whether a file is a source: editors keep copies beside it, and folders are reported with
-     * their files.
+     * Whether an event is for a source or resource, and not for a folder or an editor's temporary
+     * file.
      */
     private static boolean isMeant(Path file) {
         var name = String.valueOf(file.getFileName());

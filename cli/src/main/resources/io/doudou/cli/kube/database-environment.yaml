@@ -1,4 +1,4 @@
-# Without an address of a database the pod does not start: a file in it would be lost with it.
+# The pod does not start without a database URL: a database file would be lost with the pod.
 - name: GDD_DB_URL
   valueFrom:
     secretKeyRef:

@@ -56,7 +56,7 @@ spec:
         requests:
           cpu: 250m
           memory: 512Mi
-        # Without a limit for the processor, which would stop all threads for moments.
+        # No CPU limit, because throttling pauses all threads.
         limits:
           memory: 512Mi
       securityContext:

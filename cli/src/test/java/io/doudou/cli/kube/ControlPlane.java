@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * The real API server of Kubernetes with its controllers and etcd, on free ports of this machine.
- * The cluster has one machine, which exists by name only: {@link #run} says which pods run.
+ * The cluster has one machine, without a kubelet: {@link #run} marks pods as running.
  */
 final class ControlPlane implements AutoCloseable {
 
@@ -46,7 +46,7 @@ final class ControlPlane implements AutoCloseable {
              "users": [{"name": "admin", "user": {"token": "admin"}}]}
             """;
 
-    /** Pods that no machine runs are not listed. */
+    /** A node to bind pods to, because unscheduled pods are not listed as endpoints. */
     private static final String MACHINE =
             """
             {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "machine"}}
@@ -91,12 +91,12 @@ final class ControlPlane implements AutoCloseable {
         this.controllers = start("controllers", List.of(program, "controllers", configuration));
     }
 
-    /** Its build takes minutes, so that the integration machine does without it, too. */
+    /** Skips the test without the tool, even in CI, because building it takes minutes. */
     private static String find(RequiredTool tool) {
         return tool.find().orElseThrow(() -> notRun(tool)).toString();
     }
 
-    /** Said on the console, as the runner keeps what tests print. */
+    /** Prints directly to the console, because the test runner captures {@code System.out}. */
     private static TestAbortedException notRun(RequiredTool missing) {
         var sentence =
                 "the tests with a real API server of Kubernetes were not run, because %s is"
@@ -166,12 +166,12 @@ final class ControlPlane implements AutoCloseable {
         return folder.resolve("certs/apiserver.crt");
     }
 
-    /** Ends the API server as when its machine goes; all else stays. */
+    /** Kills the API server; etcd and the controllers keep running. */
     void killServer() {
         end(server);
     }
 
-    /** Starts the API server, with what it knew before. */
+    /** Starts the API server with its previous state. */
     void startServer() {
         server = start("apiserver", serverCommand());
         var ticker = Ticker.system();
@@ -204,7 +204,7 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** Has a pod run and be ready, as the machine that it was given to would report it. */
+    /** Marks a pod as running and ready, as a kubelet would. */
     void run(String namespace, String pod, String podAddress) {
         var path = "/api/v1/namespaces/" + namespace + "/pods/" + pod + "/binding";
         var binding = write("binding.json", BINDING.formatted(pod)).toString();
@@ -221,7 +221,7 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** What kubectl prints as the administrator; fails when it fails. */
+    /** Runs kubectl as the administrator and returns its output; throws if it fails. */
     String kubectl(String... words) {
         var answer = ask(words);
         if (answer.status() != 0) {
@@ -230,10 +230,10 @@ final class ControlPlane implements AutoCloseable {
         return answer.text().strip();
     }
 
-    /** What a command said: its errors after a failure, else its output. */
+    /** The result of a command: its error output after a failure, else its output. */
     private record Answer(int status, String text) {}
 
-    /** With no configuration but that of this cluster, so that it reaches no other. */
+    /** Uses only this cluster's configuration, so that kubectl reaches no other. */
     private Answer ask(String... words) {
         var errors = folder.resolve("kubectl.log");
         var command = new ArrayList<>(List.of(kubectl));
@@ -262,7 +262,7 @@ final class ControlPlane implements AutoCloseable {
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
                             .start();
-            // Who ends the tests ends their servers.
+            // Kills the server if the test JVM is stopped.
             Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
             return started;
         } catch (IOException failure) {

@@ -95,7 +95,7 @@ class ControlPlaneTest {
 
             cluster.kubectl("-n", "shop", "delete", "pod", pods.getFirst(), "--wait=false");
             while (!suspects(watch.next().orElseThrow()).equals(pods.subList(0, 1))) {
-                // The next snapshot may say that it ends.
+                // Waits until the pod is reported as terminating.
             }
             end("shop", pods.getFirst());
             until(watch, pods.subList(1, 3));
@@ -117,7 +117,7 @@ class ControlPlaneTest {
         }
     }
 
-    /** Three pods that run. */
+    /** Deploys the service, and returns its three running pods. */
     private List<String> deploy(String namespace) throws IOException {
         Files.writeString(folder.resolve(".env"), "GDD_REGISTRY=kubernetes\n");
         Manifests.write(folder, SERVICE, IMAGE);
@@ -147,7 +147,7 @@ class ControlPlaneTest {
         cluster.kubectl("-n", namespace, "delete", "pod", pod, "--force", "--grace-period=0");
     }
 
-    /** As in a pod: with the folder of its service account, and no other login. */
+    /** A registry configured as in a pod: with its service account and no other credentials. */
     private KubernetesRegistry registry(String namespace) throws IOException {
         var account = Files.createDirectory(folder.resolve("account"));
         var token = cluster.kubectl("-n", namespace, "create", "token", SERVICE);

@@ -84,7 +84,7 @@ class ManifestsTest {
         assertThat(Manifests.serviceName(project(false))).isEqualTo("usersvc");
     }
 
-    /** Other tests run the pods of this file. */
+    /** Compares with the golden StatefulSet, whose pods other tests run. */
     @Test
     void theFileOfAClusterIsAsItWasRead() throws IOException {
         Files.writeString(folder.resolve(".env"), "GDD_SERVICE_NAME=hellosvc\n");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The command of a release, and the projects that it makes. */
+/** Tests the command line of an installed release, and the projects that it creates. */
 class InstallationTest {
 
     private static final String KNOWN =

@@ -4,7 +4,7 @@
       <artifactId>doudou-data</artifactId>
     </dependency>
     <!-- H2 is inside; the drivers of other databases are added here. -->
-    <!-- What the connection pool has to say goes to the log of the service. With Logback, remove this. -->
+    <!-- Sends the connection pool's log messages to the service's log. With Logback, remove this. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
