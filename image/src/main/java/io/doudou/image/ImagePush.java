@@ -170,7 +170,7 @@ final class ImagePush {
         return order.target().startsWith(reference.getRegistry() + "/");
     }
 
-    /** Where `docker login` and `podman login` write. */
+    /** The existing credential files of {@code docker login} and {@code podman login}. */
     private Stream<Path> dockerFiles() {
         var home = System.getProperty("user.home");
         return Stream.of(

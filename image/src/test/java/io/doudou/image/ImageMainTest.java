@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Images pushed to a real registry that wants a login. */
+/** Images pushed to a real registry that requires a login. */
 @Timeout(120)
 class ImageMainTest {
 

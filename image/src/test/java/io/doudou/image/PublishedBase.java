@@ -26,7 +26,7 @@ final class PublishedBase {
     private final RegistryServer registry;
     private final String name;
 
-    /** An image that is not there yet, such as {@code library/eclipse-temurin}. */
+    /** Prepares an image, named for example {@code library/eclipse-temurin}. */
     PublishedBase(RegistryServer registry, String name) {
         this.registry = registry;
         this.name = name;
@@ -71,7 +71,7 @@ final class PublishedBase {
         }
     }
 
-    /** Publishes it for two kinds of processors, each with a layer that names the kind. */
+    /** Publishes it for two CPU architectures, each with a layer that names it. */
     void push(String tag, Compression compression) throws IOException, InterruptedException {
         var index =
                 """
@@ -139,7 +139,7 @@ final class PublishedBase {
                         layer.length);
     }
 
-    /** Uploads a manifest, and returns what an index says of it. */
+    /** Uploads a manifest, and returns its descriptor for an index. */
     private String put(String manifest) throws IOException, InterruptedException {
         var bytes = manifest.getBytes(UTF_8);
         registry.putManifest(name, digest(bytes), MANIFEST, manifest);

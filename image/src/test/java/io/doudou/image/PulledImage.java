@@ -52,8 +52,8 @@ record PulledImage(Path root, JsonNode configuration) {
     }
 
     /**
-     * Starts what the image says: its program in its folder, as its user, with its environment and
-     * nothing else of this machine but the network.
+     * Runs the entrypoint with the image's root, working directory, user and environment. Only the
+     * network is shared with the host.
      */
     Process start(Map<String, String> settings, Path log) throws IOException {
         var ids = user().split(":");

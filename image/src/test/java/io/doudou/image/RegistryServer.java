@@ -106,7 +106,7 @@ final class RegistryServer implements AutoCloseable {
                                 "application/vnd.docker.distribution.manifest.list.v2+json"));
     }
 
-    /** Uploads a part of an image. */
+    /** Uploads a layer or a configuration. */
     void putBlob(String name, String digest, byte[] content)
             throws IOException, InterruptedException {
         var upload =
@@ -117,7 +117,7 @@ final class RegistryServer implements AutoCloseable {
         put(URI.create(place + "&digest=" + digest), "application/octet-stream", content);
     }
 
-    /** Uploads the description of an image, or of several. */
+    /** Uploads a manifest or an index. */
     void putManifest(String name, String tag, String type, String json)
             throws IOException, InterruptedException {
         put(URI.create("/v2/" + name + "/manifests/" + tag), type, json.getBytes(UTF_8));

@@ -30,7 +30,7 @@ record RunningImage(Process process, int port, Path log) implements AutoCloseabl
         return new RunningImage(image.start(all, log), port, log);
     }
 
-    /** The response to a request, which is sent until the service is there. */
+    /** The response to a request, which is retried until the service is up. */
     String get(String path) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
         try (var client = HttpClient.newHttpClient()) {
@@ -47,7 +47,7 @@ record RunningImage(Process process, int port, Path log) implements AutoCloseabl
         }
     }
 
-    /** Ends the service; the program that changed the root folder ends with it. */
+    /** Kills the service; its parent process {@code unshare} then exits. */
     @Override
     public void close() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);

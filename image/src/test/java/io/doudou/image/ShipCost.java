@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What shipping costs: the time and the bytes of a push after a change of one class, the size of
- * the image, and its start with and without the JVM's cache. {@code dev/bench ship} runs it.
+ * Measures the cost of shipping: the time and the bytes of a push after a change of one class, the
+ * size of the image, and its start with and without the JVM's cache. {@code dev/bench ship} runs
+ * it.
  */
 final class ShipCost {
 
@@ -32,7 +33,7 @@ final class ShipCost {
         }
     }
 
-    /** In turns, so that other work on the machine slows down both. */
+    /** Alternates runs with and without the cache, so that other load affects both alike. */
     private static void starts(PulledImage image) throws IOException, InterruptedException {
         var with = new double[ROUNDS];
         var without = new double[ROUNDS];

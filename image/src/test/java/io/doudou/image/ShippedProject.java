@@ -20,7 +20,7 @@ final class ShippedProject implements AutoCloseable {
     private static final Optional<String> COMMAND =
             Optional.ofNullable(System.getProperty("doudou.command"));
 
-    /** What a service needs of the libraries of this test. */
+    /** Matches the entries of this test's class path that a service needs. */
     private static final String LIBRARIES =
             ".*/(target|io/doudou|io/netty|io/prometheus|com/fasterxml/jackson/core/jackson-core|jakarta"
                 + "|org/jspecify)/.*";
@@ -48,7 +48,7 @@ final class ShippedProject implements AutoCloseable {
         return project;
     }
 
-    /** The C library of this machine, with which its Java runtime works. */
+    /** Pushes a base image with this machine's C library, which its Java runtime needs. */
     private void pushBase() throws IOException, InterruptedException {
         var libraries = folder.resolve("base");
         var java = Path.of(System.getProperty("java.home"), "lib/server/libjvm.so").toString();
@@ -72,7 +72,7 @@ final class ShippedProject implements AutoCloseable {
         }
     }
 
-    /** Leaves behind what Maven would. */
+    /** Writes the library lists that Maven would write. */
     private void listLibraries() throws IOException {
         var lines =
                 Arrays.stream(CLASS_PATH.split(File.pathSeparator))
