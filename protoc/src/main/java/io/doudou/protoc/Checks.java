@@ -30,7 +30,7 @@ final class Checks {
     /** The most parameters of a constructor in Java. */
     private static final int COMPONENTS_MAX = 254;
 
-    /** The highest number of a constant, because constants are found by their numbers in a list. */
+    /** The highest enum number; constants are looked up in a list indexed by number. */
     private static final int ENUM_NUMBER_MAX = 10_000;
 
     private final FileText text;
@@ -67,7 +67,7 @@ final class Checks {
     private void checkPackage(FileDescriptor file) {
         var name = Names.packageOf(file);
         if (!Names.isPackage(name)) {
-            var wrong = name.isEmpty() ? "the file has no package" : name + " is none";
+            var wrong = name.isEmpty() ? "the file has no package" : name + " is not valid";
             var advice =
                     ": write 'package' or 'option java_package' with a valid Java package"
                             + " name";

@@ -48,7 +48,7 @@ final class Files {
         writing.accept(body, new Writer(comments, imports));
         var packageName = Names.packageOf(file);
         var head = new JavaText();
-        head.line("// Written by protoc-gen-doudou. What to edit is " + file.getName() + ".");
+        head.line("// Written by protoc-gen-doudou. Do not edit; see " + file.getName() + ".");
         head.line("package " + packageName + ";");
         head.line("");
         imports.used().forEach(each -> head.line("import " + each + ";"));

@@ -51,7 +51,7 @@ final class Generation {
             try {
                 linked.put(file.getName(), FileDescriptor.buildFrom(file, imports));
             } catch (DescriptorValidationException wrong) {
-                throw new IllegalArgumentException(file.getName() + " is no such file", wrong);
+                throw new IllegalArgumentException(file.getName() + " is not valid", wrong);
             }
         }
         return linked;

@@ -57,8 +57,8 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
     }
 
     /**
-     * The route from the name. A name that begins with Get or Delete would put the request into the
-     * query.
+     * The route without an option. A name that begins with Get or Delete sends the request in the
+     * query; if it does not fit there, the method gets an explicit POST route.
      */
     private static HttpRoute named(MethodDescriptor method) {
         boolean fits = !method.isClientStreaming() && isFlat(method);

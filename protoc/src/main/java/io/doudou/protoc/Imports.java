@@ -18,9 +18,7 @@ final class Imports {
 
     private final String packageName;
 
-    /**
-     * Short names with another meaning: types of the package, and those within the file's types.
-     */
+    /** Simple names that are taken: by types of the package, and by nested types of the file. */
     private final Set<String> inPackage = new HashSet<>();
 
     private final Set<String> within = new HashSet<>();

@@ -51,7 +51,7 @@ final class Types {
         return Optional.ofNullable(OF_WELL_KNOWN.get(message.getFullName()));
     }
 
-    /** Whether an absent value differs from zero. */
+    /** Whether a singular field tracks presence, so that an absent value differs from zero. */
     static boolean isOptional(FieldDescriptor field) {
         return !field.isRepeated() && field.hasPresence();
     }
@@ -61,7 +61,7 @@ final class Types {
         return field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
     }
 
-    /** The canonical name of the Java type of one value, boxed; empty for types of the file. */
+    /** The canonical name of the Java type of one value, boxed; empty for generated types. */
     static String boxed(FieldDescriptor field) {
         return switch (field.getType()) {
             case DOUBLE -> "java.lang.Double";

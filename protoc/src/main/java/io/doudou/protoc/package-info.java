@@ -1,6 +1,6 @@
 /**
  * A plugin of {@code protoc}: it reads a {@code .proto} file and writes a service interface with
- * its records, enums and sealed interfaces, as people would.
+ * its records, enums and sealed interfaces, in the style of hand-written code.
  *
  * <p>{@code Checks} reports what is not supported, {@code Files} writes the rest; {@code Types},
  * {@code Names} and {@code FileText} describe a file for both. Runs inside builds, so under Java

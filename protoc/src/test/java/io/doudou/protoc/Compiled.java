@@ -22,7 +22,7 @@ final class Compiled {
 
     private Compiled() {}
 
-    /** The classes of what the plugin writes for {@code .proto} files, in a loader of their own. */
+    /** Compiles the plugin's output for {@code .proto} files, in a class loader of its own. */
     static ClassLoader of(Protoc protoc, Path protos, Path output, List<String> files)
             throws Exception {
         var answer = protoc.respond(protos, output, files);

@@ -58,7 +58,7 @@ class EditionTest {
         return FeatureSet.newBuilder();
     }
 
-    /** Absence has a meaning, numbers are packed, enums are open. */
+    /** The defaults: explicit presence, packed numbers and open enums. */
     @ParameterizedTest
     @EnumSource(names = {"EDITION_2023", "EDITION_2024"})
     void theDefaultsOfAnEditionAreSupported(Edition edition) throws Exception {

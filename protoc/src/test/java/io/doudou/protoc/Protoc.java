@@ -26,7 +26,7 @@ record Protoc(Path program) {
         return new Protoc(PROTOC.require());
     }
 
-    /** What it said, and whether it was content. */
+    /** The exit status and output of a run. */
     record Said(int status, String text) {}
 
     /** Runs it in a folder, whose files may import those of Google's API beside it. */
@@ -43,7 +43,7 @@ record Protoc(Path program) {
         return new Said(process.waitFor(), text);
     }
 
-    /** What it understands of files, with those that they import. */
+    /** The descriptors of files and of their imports. */
     FileDescriptorSet understood(Path folder, Path output, List<String> files) throws Exception {
         var set = output.resolve("set.bin");
         var arguments = new ArrayList<>(List.of("--include_imports", "--include_source_info"));
@@ -55,7 +55,7 @@ record Protoc(Path program) {
         return FileDescriptorSet.parseFrom(Files.readAllBytes(set));
     }
 
-    /** What the plugin answers to it for these files. */
+    /** The plugin's response for these files. */
     CodeGeneratorResponse respond(Path folder, Path output, List<String> files) throws Exception {
         return Generation.respond(
                 CodeGeneratorRequest.newBuilder()

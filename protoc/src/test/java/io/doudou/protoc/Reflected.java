@@ -33,7 +33,7 @@ import java.util.TreeSet;
 /** The descriptors that a server of compiled interfaces returns over gRPC reflection. */
 final class Reflected {
 
-    /** Names of files as questions, and descriptors as answers, of reflection.proto. */
+    /** The part of reflection.proto that requests descriptors by file name. */
     private static final ServiceShapes SHAPES =
             ServiceShapes.of("grpc.reflection.v1")
                     .record("Question")
@@ -82,14 +82,14 @@ final class Reflected {
         return FileDescriptorProto.parseFrom(file);
     }
 
-    /** On this machine only, at any port, and with settings of no file. */
+    /** An application on a free loopback port, without settings files. */
     static Application application(Map<String, String> environment) {
         var all = new HashMap<>(Map.of("GDD_HOST", "127.0.0.1", "GDD_PORT", "0"));
         all.putAll(environment);
         return Application.with(Settings.load(new String[0], all, Path.of("no-such-folder")));
     }
 
-    /** Of an implementation that nobody calls. */
+    /** The routes of an interface, with an implementation that is never called. */
     static Routes routes(ClassLoader classes, String name) throws Exception {
         var contract = classes.loadClass(name);
         var service =

@@ -65,13 +65,13 @@ class ReflectionTest {
                         .toList();
         var lines = Reflected.lines(said);
         var expected = Reflected.lines(understood);
-        // A server knows a field by its name in JSON, which the file may say by itself.
+        // A server derives a field's name from its JSON name, which json_name overrides here.
         assertThat(lines.removeIf(line -> line.startsWith(".shop.v1.Order.is_open"))).isTrue();
         assertThat(expected.removeIf(line -> line.startsWith(".shop.v1.Order.open"))).isTrue();
         assertThat(lines).containsExactlyInAnyOrderElementsOf(expected);
     }
 
-    /** Under names and numbers that only the locks know. */
+    /** Some names and numbers come only from the field-number files. */
     @Test
     void interfacesThatShareRecordsAreDescribedAsTheWrittenFilesSay() throws Exception {
         var protoc = Protoc.require();
@@ -108,7 +108,7 @@ class ReflectionTest {
         Files.writeString(folder.resolve(name + ".java"), "package desk;\n" + text + "\n");
     }
 
-    /** What {@code doudou svc proto} writes. */
+    /** The files that {@code doudou svc proto} writes. */
     private static Map<String, String> protoFiles(Path sources, Map<String, String> locks)
             throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();

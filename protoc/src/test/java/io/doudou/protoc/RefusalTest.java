@@ -56,7 +56,7 @@ class RefusalTest {
         }
     }
 
-    /** The program as {@code protoc} calls it; as this JVM was, with the classes of this test. */
+    /** Writes a script for {@code protoc} that runs the plugin with this JVM and class path. */
     private Path plugin() throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var plugin = output.resolve("protoc-gen-doudou");

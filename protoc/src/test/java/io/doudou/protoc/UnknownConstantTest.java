@@ -39,7 +39,7 @@ class UnknownConstantTest {
 
     private static final Map<String, String> LOST = Map.of("status", "STATUS_LOST");
 
-    /** As a file that has one constant more would say it. */
+    /** The descriptors of a newer file, which has one more constant. */
     private static final ServiceShapes NEWER =
             ServiceShapes.of("shop.v1")
                     .constants("Status", "NONE", "", "", "", "", "", "", "STATUS_LOST")

@@ -1,4 +1,4 @@
-// Written by protoc-gen-doudou. What to edit is shop/v1/orders.proto.
+// Written by protoc-gen-doudou. Do not edit; see shop/v1/orders.proto.
 package shop.v1;
 
 import io.doudou.service.Post;

@@ -1,4 +1,4 @@
-// Written by protoc-gen-doudou. What to edit is words/v1/words.proto.
+// Written by protoc-gen-doudou. Do not edit; see words/v1/words.proto.
 package words.v1;
 
 import io.doudou.service.JsonName;

@@ -1,4 +1,4 @@
-// Written by protoc-gen-doudou. What to edit is words/v2/words.proto.
+// Written by protoc-gen-doudou. Do not edit; see words/v2/words.proto.
 package words.v2;
 
 import io.doudou.service.OnWire;
