@@ -41,7 +41,7 @@ public final class ExitGuard {
     /** A heap that cannot fit this after a garbage collection cannot serve requests either. */
     private static final int PROBE_BYTES = 64 << 10;
 
-    /** This many failed probes end the process; one handler's brief spike must not. */
+    /** This many consecutive failed probes end the process; one handler's brief spike must not. */
     private static final int PROBES_FAILED_MAX = 3;
 
     private static final byte[] NO_MEMORY =

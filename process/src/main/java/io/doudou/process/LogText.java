@@ -60,7 +60,7 @@ public final class LogText {
         return out;
     }
 
-    /** Appends {@code \n}, {@code \r}, {@code \t}, or the number of the character. */
+    /** Appends {@code \n}, {@code \r}, {@code \t}, or a Unicode escape for any other character. */
     public static void appendEscaped(StringBuilder out, char c) {
         switch (c) {
             case '\n' -> out.append("\\n");

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * once. Between the two an {@link ExitGuard} watches how long the stop takes.
  *
  * <p>The JDK's own handling would run the shutdown hooks, but its exit status says "killed" however
- * orderly they were. {@code sun.misc.Signal} is the JDK's supported way to handle signals (JEP
- * 260), used by reflection because the compiler's warning about it cannot be suppressed.
+ * orderly they were. {@code sun.misc.Signal} is the JDK's only API for signals (kept accessible by
+ * JEP 260). It is used by reflection because the compiler's warning about it cannot be suppressed.
  */
 public final class Signals {
 
