@@ -5,9 +5,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * What is not written here, and what to write instead.
+ * A forbidden word or construct, and its replacement.
  *
- * @param pattern finds it
+ * @param pattern matches it
  * @param where which files are read, by their path from the root
  * @param instead what to do, as a sentence
  */
@@ -28,11 +28,11 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
                             path.matches(
                                     "(core|gossip|mdns|nats|rabbitmq|kafka|redis|consul|http(-\\w+)?|process|management|telemetry|logback|log4j|testkit)/.*"));
 
-    /** The clocks that are handed in, and the time since the system started the process. */
+    /** Files that may read the system clock: the injected clocks, and the process uptime. */
     private static final Predicate<String> CLOCK =
             path -> path.matches(".*/io/doudou/(time/\\w+|app/Launch)\\.java");
 
-    /** What stands beside services only in tests: it makes certificates with the JDK's own tool. */
+    /** The test kit, which runs the JDK's keytool to make certificates. */
     private static final Predicate<String> KIT = path -> path.startsWith("testkit/");
 
     /** Words of type names that {@link OldTerm} has standard terms for. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Words and names that this project does without. */
+/** Checks that sources and pages contain no forbidden words and names. */
 class WordsTest {
 
     @Test
