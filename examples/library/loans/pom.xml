@@ -28,7 +28,7 @@
       <groupId>io.doudou</groupId>
       <artifactId>doudou-data</artifactId>
     </dependency>
-    <!-- What the connection pool has to say goes to the log of the service. -->
+    <!-- Sends the connection pool's log messages to the service's log. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>

@@ -18,7 +18,7 @@ public interface PhotoService {
      *
      * @param album created with its first photo
      * @param photo the file
-     * @param remark stored with the photo
+     * @param remark returned in the result, but not stored
      */
     Photo postPhoto(String album, Upload photo, @Nullable String remark) throws IOException;
 
@@ -27,7 +27,7 @@ public interface PhotoService {
      *
      * @param album created with its first photo
      * @param photos the files; the result has the same order
-     * @param remark stored with each photo
+     * @param remark returned with each photo, but not stored
      */
     List<Photo> postPhotos(String album, List<Upload> photos, @Nullable String remark)
             throws IOException;

@@ -61,7 +61,7 @@ final class JsonRpc implements Protocol.Server {
         }
     }
 
-    /** The response to one call; null for a notification. */
+    /** The response to one call; null for a notification of a known method. */
     private byte @Nullable [] answer(Incoming request, Map<String, byte[]> call) throws Exception {
         var id = call.get("id");
         var method = call.get("method");

@@ -36,7 +36,7 @@ public record Program(Process process, BufferedReader output) implements AutoClo
         return start(main, Stream.concat(place, Arrays.stream(more)).toArray(String[]::new));
     }
 
-    /** Waits until the program says where it listens. */
+    /** Waits until the program logs its address. */
     public String address() throws IOException {
         return expect("listening on (http[^, ]+)").group(1);
     }
@@ -54,7 +54,7 @@ public record Program(Process process, BufferedReader output) implements AutoClo
         throw new AssertionError("the program ended without \"" + pattern + "\": " + said);
     }
 
-    /** Tells the program to stop, as an operator does: with SIGTERM. */
+    /** Sends SIGTERM. */
     public void terminate() {
         process.destroy();
     }

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every constraint that a schema has a word for.
+ * Every constraint that JSON Schema can express.
  *
  * @param name not null
  * @param title not blank

@@ -100,7 +100,7 @@ public interface PlaceService {
      *
      * @param code for programs
      * @throws io.doudou.fault.Fault 409 place.taken always
-     * @deprecated nobody wants to fail
+     * @deprecated an example of a deprecated operation
      */
     @Deprecated
     void fail(String code);

@@ -48,7 +48,7 @@ public interface ScalarService {
             double twice,
             BigDecimal exact);
 
-    /** The same as JSON, at a path that is said explicitly. */
+    /** The same as JSON, at an explicit path. */
     @Patch("/numbers")
     Numbers changeNumbers(Numbers numbers);
 

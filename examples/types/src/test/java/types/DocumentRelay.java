@@ -44,9 +44,7 @@ final class DocumentRelay {
     /** The details of {@code svc http client --exact --big-integers}. */
     private static final Set<Detail> EXACT = Set.of(Detail.VALUES, Detail.BIG_INTEGERS);
 
-    /**
-     * The requests and responses of the services in the calls that are running, the last one first.
-     */
+    /** The requests and responses of the running calls, as the services saw them; newest first. */
     private final Deque<String> sent = new ArrayDeque<>();
 
     private final ClassLoader classes;

@@ -52,7 +52,7 @@ class RoundTripTest {
     enum Distance {
         SAME_PROCESS,
         OTHER_PROCESS,
-        /** Behind a client that was made of the documents, and sends each request as it came. */
+        /** Behind a client generated from the OpenAPI documents, which forwards each request. */
         BEHIND_ITS_DOCUMENTS,
         /** Behind a client that was generated from the OpenAPI 3.1 documents. */
         BEHIND_ITS_DOCUMENTS_31

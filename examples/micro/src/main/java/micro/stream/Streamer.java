@@ -4,7 +4,7 @@ import io.doudou.service.Service;
 import io.doudou.stream.Source;
 
 // region: streams-interface
-/** Counts. */
+/** One method for each direction of streaming. */
 @Service("streamer")
 public interface Streamer {
     record Count(long count) {}

@@ -20,7 +20,7 @@ import java.util.Optional;
 public interface CatalogService {
 
     /**
-     * Lists books by title.
+     * Lists books, sorted by title.
      *
      * @param search a part of the title or author; if absent, all books are listed
      */

@@ -22,7 +22,7 @@ public interface LoanService {
     /**
      * Lends a book to the caller, for two weeks.
      *
-     * @throws Fault 409 book.away when members have all copies
+     * @throws Fault 409 book.away when all copies are on loan
      */
     @Post("/loans")
     Created<Loan> lend(Request request);

@@ -16,7 +16,7 @@ import library.members.CardLogin;
 
 import java.time.Duration;
 
-/** The program that serves loans, and asks others for books and members. */
+/** The program that serves loans, and calls other processes for books and members. */
 public final class Loans {
 
     private Loans() {}
