@@ -31,9 +31,9 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Reading {@link #members} never blocks; everything else waits for the event loop of the member,
- * which is short. Closing leaves the cluster and gives the others time to learn it. Closing twice
- * does no harm; after that everything but reading throws {@link IllegalStateException}.
+ * <p>{@link #members} never blocks; most other methods wait briefly for the member's event loop.
+ * Closing leaves the cluster and gives the others time to learn it. Closing twice does no harm;
+ * after that, methods that need the event loop throw {@link IllegalStateException}.
  */
 public final class Cluster implements AutoCloseable {
 
@@ -140,7 +140,7 @@ public final class Cluster implements AutoCloseable {
         run(membership -> membership.broadcast(driver.nanos(), payload));
     }
 
-    /** Sends a message to the application of one member over UDP; it may get lost. */
+    /** Sends a message to one member's application over UDP (TCP if too long); it may get lost. */
     public void tell(String member, Bytes payload) {
         run(membership -> membership.tell(driver.nanos(), member, payload));
     }
@@ -173,7 +173,8 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Leaves the cluster, and waits until the others very probably know it, or for {@code
-     * GDD_MEM_LEAVE_TIMEOUT}. This member responds until it is closed. A second call does nothing.
+     * GDD_MEM_LEAVE_TIMEOUT}, and then half a second more. This member responds until it is closed.
+     * A second call does nothing.
      */
     public synchronized void leave() {
         if (isLeft) {

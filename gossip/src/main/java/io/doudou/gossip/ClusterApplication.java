@@ -4,7 +4,7 @@ import io.doudou.gossip.wire.Bytes;
 
 /**
  * Callbacks by which an application adds its own messages to gossip. They run on the member's event
- * loop, so they must not block, nor call the cluster, which would deadlock.
+ * loop, so they must not block, nor call the cluster, which throws if they do.
  */
 public interface ClusterApplication {
 

@@ -87,7 +87,7 @@ final class ClusterConfig {
                     "the cluster has no key, and "
                             + OwnAddress.text(address.get())
                             + " is a public address: set GDD_MEM_KEY, choose a private"
-                            + " GDD_MEM_HOST, or set GDD_MEM_PUBLIC=true to trust everybody");
+                            + " GDD_MEM_HOST, or set GDD_MEM_PUBLIC=true to trust any host");
         }
     }
 

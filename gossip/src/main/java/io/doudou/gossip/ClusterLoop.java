@@ -233,7 +233,6 @@ final class ClusterLoop implements Executor {
         }
     }
 
-    /** A step of one round. */
     private interface Step {
         void run() throws IOException;
     }

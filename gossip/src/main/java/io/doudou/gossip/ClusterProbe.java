@@ -62,7 +62,7 @@ public final class ClusterProbe {
 
     /**
      * @param envelope label and keys of the cluster
-     * @param patience the total timeout of one query
+     * @param patience the timeout for connecting, and again for the response
      * @param chance random numbers for encryption nonces and for pings
      */
     public ClusterProbe(

@@ -37,7 +37,7 @@ final class Connections {
     /** The limit per source address: a whole cluster on one machine must still be able to join. */
     static final int ACCEPTED_PER_SOURCE_MAX = 96;
 
-    /** The limit of outbound connections. */
+    /** No connection is opened while {@link #ACCEPTED_MAX} plus this many are open in total. */
     static final int OPENED_MAX = 256;
 
     /** The memory limit of all incomplete messages together. */

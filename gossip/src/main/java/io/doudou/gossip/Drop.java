@@ -18,7 +18,7 @@ public enum Drop {
     STREAMS_FULL,
     /** Nothing arrived on the connection. */
     STREAM_SILENT,
-    /** The message on the connection was not complete in time. */
+    /** The message or its response was not transferred in time. */
     STREAM_SLOW,
     /** All unfinished messages together took too much memory; this was the longest one. */
     STREAM_MEMORY,

@@ -9,7 +9,7 @@ import io.doudou.gossip.wire.Versions;
 
 import org.jspecify.annotations.Nullable;
 
-/** The mutable state of one cluster member. Only the {@link MemberTable} changes it. */
+/** The mutable state of one cluster member. Only {@link MemberTable} may change its status. */
 final class Entry {
 
     private final String name;

@@ -24,7 +24,7 @@ final class Exchanges {
     /** The number of changes that counts as a burst: more than fit into one packet. */
     private static final int MUCH = 6;
 
-    /** The most consecutive exchanges with one member. */
+    /** How often in a row an exchange with one member is repeated at most. */
     private static final int ROUNDS_MAX = 3;
 
     /** The delay of a repeated exchange in gossip intervals, so that changes can spread first. */
@@ -33,9 +33,7 @@ final class Exchanges {
     /** The minimum time between the last exchange and an additional one. */
     private static final long GAP_MIN_NANOS = Duration.ofMillis(500).toNanos();
 
-    /**
-     * Large clusters exchange large lists, so the minimum is also their interval divided by this.
-     */
+    /** That minimum is also at least the exchange interval divided by this, for large clusters. */
     private static final int GAP_PART = 60;
 
     private final Parts parts;
@@ -99,7 +97,7 @@ final class Exchanges {
         }
     }
 
-    /** The response to the exchange of another member, whose list is merged after that. */
+    /** The response to another member's exchange; call this before merging its list. */
     PushPull answer(PushPull request) {
         return state(request.joins());
     }

@@ -32,9 +32,9 @@ public final class GossipOptions {
     /**
      * The advertised address, at which other members reach this one: an IP address, or a host name
      * in the go-doudou dialect; {@code .suffix} appends that suffix to the machine's host name. Set
-     * it behind NAT. Unless chosen, the address of {@code GDD_HTTP_ADVERTISE} or {@code GDD_HOST}
-     * if this machine has it, else the local address on the route to the seeds, else that of the
-     * default route.
+     * it behind NAT. Unless chosen, {@code GDD_MEM_BIND}, else the address of {@code
+     * GDD_HTTP_ADVERTISE} or {@code GDD_HOST} if this machine has it, else the local address on the
+     * route to the seeds, else that of the default route.
      */
     public static final Option<String> HOST =
             Option.text("GDD_MEM_HOST", "").where(OwnHost::isHost, "an address or a host name");
@@ -74,22 +74,24 @@ public final class GossipOptions {
 
     /**
      * How long a dead member stays in the list and gets gossip, so that it can refute its death. A
-     * longer time lets members recover from longer pauses. Unless chosen, the profile's value: 30s.
+     * longer time lets members recover from longer pauses. Unless chosen, the profile's value: 30s,
+     * but 60s for wan and 15s for loopback.
      */
     public static final Option<Duration> DEAD_TIMEOUT =
             Option.seconds("GDD_MEM_DEAD_TIMEOUT", Duration.ofSeconds(30));
 
     /**
      * How often two members exchange their whole lists, which is most of the network traffic. A
-     * shorter interval repairs lost gossip sooner. Unless chosen, the profile's value: 5s for
-     * go-doudou.
+     * shorter interval repairs lost gossip sooner. Unless chosen, the profile's value: 60s for
+     * standard, 5s for go-doudou.
      */
     public static final Option<Duration> SYNC_INTERVAL =
             Option.seconds("GDD_MEM_SYNC_INTERVAL", Duration.ofSeconds(5));
 
     /**
      * How soon after a member's death its name may be reused at another address. Choose less than a
-     * restart takes. Unless chosen, the profile's value: 3s for go-doudou.
+     * restart takes. Unless chosen, 3s in the profiles standard and go-doudou; in the others the
+     * name is free once the member is removed from the list.
      */
     public static final Option<Duration> RECLAIM_TIMEOUT =
             Option.seconds("GDD_MEM_RECLAIM_TIMEOUT", Duration.ofSeconds(3));

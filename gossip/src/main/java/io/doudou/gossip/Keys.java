@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Parses {@code GDD_MEM_KEY}: keys in Base64 or hexadecimal, separated by commas. */
 public final class Keys {
 
-    /** A hexadecimal key of 16, 24 or 32 bytes; no Base64 key has one of these lengths. */
+    /** A hexadecimal key. Base64 of 24 bytes has 32 characters too, but hardly ever only these. */
     private static final Pattern HEX =
             Pattern.compile("[0-9a-fA-F]{32}|[0-9a-fA-F]{48}|[0-9a-fA-F]{64}");
 

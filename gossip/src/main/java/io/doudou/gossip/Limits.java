@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * @param metaBytesMax longer metadata are refused
  * @param strangerRepliesPerSecond responses per second to addresses of no known member
  * @param relaysMax indirect pings for others at a time
- * @param broadcastsMax waiting broadcasts of the application; the oldest are dropped first
+ * @param broadcastsMax queued application broadcasts; the most often sent are dropped first
  * @param rememberedMax remembered addresses of members that are gone
  * @param networks where members may be; all others are refused
  */

@@ -189,7 +189,6 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
         return log;
     }
 
-    /** The name of this member. */
     String name() {
         return name;
     }

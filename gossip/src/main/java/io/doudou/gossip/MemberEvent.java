@@ -10,7 +10,7 @@ public sealed interface MemberEvent {
     record MemberJoined(Member member) implements MemberEvent {}
 
     /**
-     * The member changed its metadata or address.
+     * The member changed its metadata.
      *
      * @param before the member before the change
      */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class MemberMemory {
 
-    /** The write delay: changes come in bursts, and the file is needed only for restarts. */
+    /** The minimum time between two writes, because changes come in bursts. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private static final int MEMBERS_MAX = 100;
@@ -49,7 +49,7 @@ final class MemberMemory {
     }
 
     /**
-     * Writes these addresses after a while. An empty list is not written.
+     * Writes these addresses, unless there are none or the last write is within {@link #PAUSE}.
      *
      * @param addresses of all other present members
      */

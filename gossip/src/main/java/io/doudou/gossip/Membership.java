@@ -202,7 +202,7 @@ public final class Membership {
         gossip.wanted(nowNanos);
     }
 
-    /** Such a connection failed; a user message could not be delivered. */
+    /** Reports that a connection requested by {@link Outlet#open} failed. */
     public void streamFailed(long nowNanos, long stream, StreamFailure why) {
         noticeStandstill(nowNanos);
         streams.failed(nowNanos, stream, why);
@@ -275,7 +275,7 @@ public final class Membership {
 
     /**
      * Sends a message to the application of one member in a datagram, or over a connection if it is
-     * too long for one. Nothing is sent to a member that is not present.
+     * too long for one. Nothing is sent to an unknown member.
      */
     public void tell(long nowNanos, String member, Bytes payload) {
         var entry = table.find(member);

@@ -24,7 +24,7 @@ public interface Outlet {
     /**
      * Opens a connection, sends one message and reads the response (all but user messages have
      * one). The result is passed to {@link Membership#streamAnswered} or {@link
-     * Membership#streamFailed}, in a later call and before the deadline.
+     * Membership#streamFailed}, in a later call, at the deadline at the latest.
      *
      * @param stream identifies the connection in that call
      */

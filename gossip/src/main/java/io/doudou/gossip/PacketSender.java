@@ -55,7 +55,7 @@ final class PacketSender {
         seal(to, Checksum.LEFT_OUT);
     }
 
-    /** Sends a message without gossip, to unknown addresses. */
+    /** Sends a message without gossip. */
     void sendAlone(Address to, PacketMessage message) {
         parts.add(codec.encode(message));
         seal(to, Checksum.LEFT_OUT);

@@ -43,7 +43,7 @@ final class PendingResults {
         leaveSpread = new CompletableFuture<>();
     }
 
-    /** Cancels all pending futures. */
+    /** Completes all pending futures as failed: no response, leave not spread. */
     void close() {
         leaveSpread.complete(false);
         pings.values().forEach(ping -> ping.complete(SILENT));

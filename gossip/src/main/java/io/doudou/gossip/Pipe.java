@@ -22,7 +22,7 @@ final class Pipe {
         this.incoming = incoming;
     }
 
-    /** Adds bytes to write. */
+    /** Sets the bytes that {@link #flush} writes. */
     void queue(byte[] bytes) {
         outgoing = ByteBuffer.wrap(bytes);
     }

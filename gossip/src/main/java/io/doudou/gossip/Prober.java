@@ -93,7 +93,7 @@ final class Prober {
     // The interval ended during the probe, so the next one follows at once.
     private boolean missedTick;
 
-    // Members to probe next, before the others.
+    // The member to probe next, before the others.
     private @Nullable Entry urgent;
 
     private long probes;

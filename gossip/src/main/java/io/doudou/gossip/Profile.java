@@ -15,10 +15,10 @@ import java.time.Duration;
  * @param suspicionMultiplier a suspicion lasts at least this * max(1, log10 n) * probeInterval;
  *     this - 2 other members have to confirm it before the shortest time counts
  * @param suspicionMaxMultiplier without any confirmation it lasts this many times as long
- * @param awarenessMax how many scores of health there are; a node of score s waits s + 1 times as
- *     long
+ * @param awarenessMax the number of local health scores; a node with score s gives a probe s + 1
+ *     times as long
  * @param gossipInterval how often changes of members are sent while there are any
- * @param gossipNodes to how many random members they are sent each time
+ * @param gossipNodes to how many members they are sent each time
  * @param retransmitMultiplier each change is sent this * ceil(log10(n + 1)) times
  * @param gossipToTheDead how long a dead member still gets gossip, so that it can object; after
  *     that its entry is dropped and its address remembered
@@ -87,21 +87,21 @@ public record Profile(
 
     /**
      * The default: a crash is known to all within 5 s in a cluster of 100 even while a tenth of all
-     * packets gets lost, a process that stands still for 3 s is kept, and such a cluster sends
-     * fewer bytes at rest than with {@link #LAN}.
+     * packets gets lost, a process that is suspended for 3 s stays a member, and such a cluster
+     * sends fewer bytes at rest than with {@link #LAN}.
      *
      * <p>At rest a node sends pings and full exchanges. Half of a probe's bytes are headers, so
-     * their number counts: with an interval of 0.5 s headers alone outweigh what the original
-     * sends. The time until a crash is known grows little with the interval, because most of it is
-     * spent on being sure, and quick evidence ends that after timeouts and not after intervals:
-     * with 100 members and a tenth of packets lost all know after 2.0 s (99 of 100 times after 4.7
-     * s); an interval of 1 s would make that 2.2 s (6.0 s). Full exchanges come half as often as
-     * with {@link #LAN}, because an additional one follows when much changed, and gossip reaches
-     * nearly all members: a retransmit multiplier of 6 leaves the chance that some member misses
-     * one below 1 in 10,000.
+     * their number counts: with an interval of 0.5 s headers alone outweigh what memberlist sends.
+     * The time until a crash is known grows little with the interval, because most of it is spent
+     * on being sure, and quick evidence ends that after timeouts and not after intervals: with 100
+     * members and a tenth of packets lost all know after 2.0 s (99 of 100 times after 4.7 s); an
+     * interval of 1 s would make that 2.2 s (6.0 s). Full exchanges come half as often as with
+     * {@link #LAN}, because an additional one follows when much changed, and gossip reaches nearly
+     * all members: a retransmit multiplier of 6 leaves the chance that some member misses a change
+     * below 1 in 10,000.
      *
-     * <p>The multiplier of 4 keeps the shortest suspicion at 3 s. Two and a half timeouts are less
-     * than the interval, so that the nacks of helpers arrive before a probe is judged.
+     * <p>The suspicion multiplier of 4 keeps the shortest suspicion at 3 s. Two and a half timeouts
+     * are less than the interval, so that the nacks of helpers arrive before a probe is judged.
      */
     public static final Profile STANDARD =
             LAN.with()

@@ -72,7 +72,6 @@ final class Ranking {
         lengthMin = Math.min(lengthMin, item.length);
     }
 
-    /** Removes an item. */
     void remove(Item item) {
         remove(find(item.rank(), item.id, 0));
     }

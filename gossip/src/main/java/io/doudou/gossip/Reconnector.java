@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
  * tries them and the seeds at a low rate.
  *
  * <p>A seed that goes away is tried at once and often, because it is probably restarting and knows
- * no other member: until it is found, new nodes would join it and form a second cluster. Without
- * any seed the same is done for every member that goes away.
+ * no other member: until it is found, new nodes would join it and form a second cluster. While none
+ * of the configured seeds is a member, the same is done for every member that goes away.
  *
  * <p>memberlist forgets a member some time after its death, so the halves of a cluster that were
  * separated for longer never find each other again. Here one response is enough: an exchange with

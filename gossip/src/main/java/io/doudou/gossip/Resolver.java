@@ -44,7 +44,6 @@ final class Resolver {
         List<InetAddress> addresses(String name);
     }
 
-    /** A cached result. */
     private record Answer(List<InetAddress> addresses, long untilNanos) {}
 
     /**
@@ -121,7 +120,7 @@ final class Resolver {
     }
 
     /**
-     * Resolves a name at the start of a member. Blocks.
+     * Looks up all addresses of a name; empty when it does not resolve. Blocks.
      *
      * @param prefersIp4 which kind of address comes first when a name has both
      */

@@ -150,7 +150,7 @@ final class SeedJoiner {
 
     /**
      * Joins through a member that knows this node, while this node knows no other. Any host can
-     * claim that, so it is rate-limited, and a failure is not logged.
+     * claim that, so it is rate-limited, and a failed connection is not logged.
      */
     void visit(InetSocketAddress member) {
         if (newcomer.isAlone() && ticker.nanos() - notBeforeNanos >= 0) {

@@ -279,7 +279,7 @@ final class StateRules {
                 && alive.address().equals(entry.address());
     }
 
-    /** Port 0, and protocol version 1, mean the port of this node. */
+    /** A member with port 0, or any member under protocol version 1, has this node's port. */
     private Alive withPort(Alive alive) {
         var self = setup.self();
         boolean takesOwn = alive.address().port() == 0 || self.versions().protocol() == 1;

@@ -2,7 +2,7 @@ package io.doudou.gossip;
 
 /** Why there was no response on a connection. */
 public enum StreamFailure {
-    /** The other machine refuses the connection, so the process is gone. */
+    /** The other machine refuses the connection, so the process is probably gone. */
     REFUSED,
     /** There was no response in time. */
     TIMED_OUT,

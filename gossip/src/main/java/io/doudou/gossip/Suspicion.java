@@ -21,7 +21,7 @@ final class Suspicion {
     private int confirmations;
 
     /**
-     * @param from the member that suspected it first, which confirms nothing later
+     * @param from the member that suspected it first, and so cannot confirm it
      * @param wanted how many others must confirm before the shortest time counts; may be 0
      */
     Suspicion(Timer timer, String from, long nowNanos, int wanted, long minNanos, long maxNanos) {

@@ -35,7 +35,7 @@ final class Timers {
         }
     }
 
-    /** Sets the timer to this time instead of any earlier one. */
+    /** Schedules the timer for this time, or moves it there if it is already set. */
     void set(Timer timer, long atNanos) {
         timer.atNanos = atNanos;
         if (!timer.isSet()) {

@@ -44,7 +44,6 @@ public final class Watch implements AutoCloseable {
 
     private final Worker worker;
 
-    /** The next task of the thread. */
     private sealed interface Task {}
 
     private record Change(MemberEvent event) implements Task {}

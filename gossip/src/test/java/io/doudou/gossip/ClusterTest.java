@@ -242,7 +242,7 @@ class ClusterTest {
             var before = start(remembering.with(GossipOptions.SEED, text(stays)));
             assertThat(changes.poll(10, TimeUnit.SECONDS)).isNotNull();
             remembering = remembering.with(GossipOptions.PORT, before.self().address().port());
-            // Written as a draft first, and then moved into place.
+            // The file is written under a temporary name first, and then renamed.
             while (!Files.exists(file)) {
                 changes.poll(10, TimeUnit.MILLISECONDS);
             }
@@ -341,7 +341,7 @@ class ClusterTest {
                 Thread.onSpinWait();
             }
         } catch (IllegalStateException closed) {
-            // As it should be.
+            // Expected once the cluster is closed.
         }
     }
 

@@ -80,7 +80,7 @@ class HostileClusterTest {
         assertThat(keyed.stats().drops()).containsEntry(Drop.DEFECT, 0L);
     }
 
-    /** Every case that was recorded of the original, against a running node. */
+    /** Runs every case recorded from memberlist against a running node. */
     @TestFactory
     Stream<DynamicTest> inputThatCrashedOrFooledMemberlistIsSurvived() {
         return Vectors.part("hostile_input").list().stream()
@@ -200,7 +200,7 @@ class HostileClusterTest {
                     slow.getLast().getOutputStream().write(hex("06 83"));
                 }
             }
-            // From the same address nothing more is taken in, and from all others it is.
+            // Further connections from this address are refused; other addresses are served.
             var elsewhere = InetAddress.ofLiteral("127.9.9.9");
             try (var honest = new Socket()) {
                 honest.bind(new InetSocketAddress(elsewhere, 0));
@@ -261,7 +261,7 @@ class HostileClusterTest {
         }
     }
 
-    /** A connection with a message of so many MiB whose last byte is missing. */
+    /** A connection with a message of this many MiB whose last byte is missing. */
     private static Socket unfinished(Outsider sender, int mebibytes) throws IOException {
         var stream = sender.connect();
         var bytes = mebibytes << 20;
@@ -406,7 +406,7 @@ class HostileClusterTest {
         return new AliveBytes("a4 7f000001", "01", "c0", "a4 62657461", "a6 010502000000");
     }
 
-    /** An alive message of which one part at a time is wrong. */
+    /** An alive message whose fields can be replaced one at a time by invalid bytes. */
     private record AliveBytes(
             String address, String incarnation, String meta, String name, String versions) {
 

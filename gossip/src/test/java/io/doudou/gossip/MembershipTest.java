@@ -47,7 +47,7 @@ class MembershipTest {
     private static final byte CHECKSUM = 12;
     private static final byte COMPOUND = 7;
 
-    // ---- beginning and telling
+    // ---- start and announcement
 
     @Test
     void aNodeBeginsWithIncarnationOneAndIsItsOwnFirstMember() {
@@ -398,7 +398,7 @@ class MembershipTest {
         assertThat(rig.member("beta").address().port()).isEqualTo(Rig.ALPHA.port());
     }
 
-    // ---- what it puts up with
+    // ---- invalid and excessive input
 
     @Test
     void anInvalidMemberHidesOnlyItself() {
@@ -534,7 +534,7 @@ class MembershipTest {
         assertThat(rig.events).isEmpty();
     }
 
-    // ---- what applications tell each other
+    // ---- application messages
 
     @Test
     void broadcastsKeepTheirShareOfEveryPacket() {

@@ -85,7 +85,7 @@ class NameClaimsTest {
         assertThat(rig.alpha.rules().conflictOnSelfNanos()).isEqualTo(rig.now);
     }
 
-    /** Nobody is at the old address any more; all others answer. */
+    /** Advances the clock; the old address refuses connections, and all others respond. */
     private void pass(Duration time) {
         for (long end = rig.now + time.toNanos(); rig.now < end; ) {
             rig.run(Duration.ofMillis(10));

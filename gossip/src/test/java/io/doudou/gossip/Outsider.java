@@ -35,7 +35,7 @@ final class Outsider implements AutoCloseable {
         this(node, node.getAddress());
     }
 
-    /** One that comes from another address. */
+    /** Creates a client that sends from this address. */
     Outsider(InetSocketAddress node, InetAddress from) {
         this.node = node;
         try {
@@ -50,7 +50,7 @@ final class Outsider implements AutoCloseable {
         return HexFormat.of().parseHex(digits.replace(" ", ""));
     }
 
-    /** Where answers to it go. */
+    /** The address at which it receives responses. */
     InetSocketAddress address() {
         return (InetSocketAddress) socket.getLocalSocketAddress();
     }
@@ -77,7 +77,7 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    /** Whether the node answers a ping; a few lost ones are forgiven. */
+    /** Whether the node responds to a ping; lost pings are retried a few times. */
     boolean isAnswered() {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var number = "%08x".formatted(++sequence);
@@ -93,7 +93,7 @@ final class Outsider implements AutoCloseable {
         return false;
     }
 
-    /** All that a node answers on one connection until it ends it. */
+    /** Sends a message over TCP, and reads until the node closes the connection. */
     byte[] ask(byte[] message) {
         try (var stream = connect()) {
             stream.getOutputStream().write(message);
@@ -103,7 +103,7 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    /** The same without the end of the own direction, and byte by byte. */
+    /** Like {@link #ask}, but byte by byte and without closing the output. */
     byte[] askSlowly(byte[] message) {
         try (var stream = connect()) {
             stream.setTcpNoDelay(true);
@@ -117,7 +117,7 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    /** A connection to the node, to do anything with. */
+    /** Opens a raw connection to the node. */
     Socket connect() throws IOException {
         var stream = new Socket();
         stream.connect(node, PATIENCE_MILLIS);
@@ -125,14 +125,14 @@ final class Outsider implements AutoCloseable {
         return stream;
     }
 
-    /** Everything that comes until the node ends the connection. */
+    /** Reads until the node closes the connection. */
     static byte[] readAll(Socket stream) throws IOException {
         var all = new ByteArrayOutputStream();
         stream.getInputStream().transferTo(all);
         return all.toByteArray();
     }
 
-    /** As version 1 encrypts, whatever version is then written in front of it. */
+    /** Encrypts without padding, as version 1 does, but writes the given version byte. */
     static byte[] encrypted(int version, byte[] key, byte[] plain, byte[] authenticated) {
         try {
             var nonce = new byte[12];
@@ -151,7 +151,7 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    /** The same on a connection. */
+    /** Encrypts a message for a TCP connection. */
     static byte[] encryptedStream(byte[] key, byte[] plain) {
         var head = hex("0a %08x".formatted(29 + plain.length));
         var out = new ByteArrayOutputStream();

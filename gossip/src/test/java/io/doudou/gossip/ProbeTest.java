@@ -76,7 +76,7 @@ class ProbeTest {
 
     @Test
     void onlyTheIntervalGrowsWithTheHealthScore() {
-        // No helper says anything, so each failure makes the node doubt itself.
+        // No helper sends a nack, so each failed probe worsens the node's health score.
         var rig = new Rig(Profile.LAN).with("beta", "gamma", "delta", "epsilon", "zeta");
         rig.run(INTERVAL.multipliedBy(3));
         int score = rig.alpha.stats().healthScore();
@@ -192,7 +192,7 @@ class ProbeTest {
     @Test
     void aMemberThatRefusesConnectionsButRespondsIsNotGivenUpForThat() {
         var rig = new Rig(Profile.STANDARD).with("beta");
-        // It answers late, through a helper, after its machine refused the connection.
+        // It responds late, through a helper, after its machine refused the connection.
         rig.run(Profile.STANDARD.probeInterval());
         var ping = rig.sent(Ping.class).getLast();
         rig.run(Profile.STANDARD.probeTimeout());

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 @Timeout(60)
 class ReconnectorTest {
 
-    /** So that others answer in less of it than a probe takes. */
+    /** Small enough that members respond within the probe timeout. */
     private static final Duration STEP = Duration.ofMillis(20);
 
     private static final Duration MEETING_MAX = Duration.ofMinutes(3);
@@ -108,7 +108,7 @@ class ReconnectorTest {
         return asked.equals("seeds.test") ? name.get() : List.of(InetAddress.ofLiteral(asked));
     }
 
-    /** Moves the time until each of them has so many members. */
+    /** Advances the clock until each cluster lists this many members. */
     private void awaitMembers(Duration limit, int count, Cluster... clusters) {
         var end = ticker.nanos() + limit.toNanos();
         while (!haveMembers(count, clusters)) {
@@ -125,7 +125,7 @@ class ReconnectorTest {
 
     private void step() {
         ticker.advance(STEP);
-        // Answered by the loops after their turn, so all of them keep up with the time.
+        // The call waits for each event loop, so all of them keep up with the clock.
         started.forEach(Cluster::stats);
     }
 

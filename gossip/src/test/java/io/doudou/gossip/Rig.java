@@ -42,14 +42,14 @@ final class Rig implements Outlet {
     private final PacketCodec codec =
             new PacketCodec(Envelope.plain(), WireLimits.STANDARD, new Random(3));
 
-    /** A datagram, taken apart. */
+    /** A sent datagram, decoded. */
     record Sent(long atNanos, Address to, List<PacketMessage> messages, byte[] packet) {
         boolean has(Class<?> kind) {
             return messages.stream().anyMatch(kind::isInstance);
         }
     }
 
-    /** A connection that was asked for. */
+    /** A connection that the membership requested. */
     record Opened(long atNanos, long stream, Address to, StreamMessage message, long deadline) {}
 
     Rig(Profile profile) {
@@ -75,7 +75,7 @@ final class Rig implements Outlet {
         return new Alive(incarnation, name, address(number), Bytes.of("meta"), Versions.STANDARD);
     }
 
-    /** Makes these members, at addresses from 2 on, and forgets what was sent about them. */
+    /** Adds these members, at addresses from 2 on, and clears the recorded output. */
     Rig with(String... names) {
         for (int i = 0; i < names.length; i++) {
             receive(address(i + 2), alive(names[i], i + 2, 1));
@@ -101,12 +101,12 @@ final class Rig implements Outlet {
         alpha.datagram(now, from, packet, 0, packet.length);
     }
 
-    /** Lets time pass; nobody answers. */
+    /** Advances the clock; pings get no response. */
     void run(Duration duration) {
         run(duration, true);
     }
 
-    /** Lets time pass; if not silent, every ping is answered. */
+    /** Advances the clock; unless {@code silent}, every ping gets a response. */
     void run(Duration duration, boolean silent) {
         long end = now + duration.toNanos();
         int answered = sent.size();

@@ -120,7 +120,7 @@ class SeedRoundsTest {
             if (i == 0) {
                 tasks.take().run();
             }
-            // All of them within the time in which an entry of the name server is fresh.
+            // All rounds happen while the cached DNS result is still fresh.
             pauses.add(Duration.ofNanos(rounds.nextWakeNanos() - began));
             ticker.advance(pauses.getLast());
         }
@@ -136,10 +136,10 @@ class SeedRoundsTest {
     }
 
     /**
-     * The next round of a member that has company.
+     * Runs the next round of a member that is not alone.
      *
-     * @param asks whether the name server is asked in it, whose result comes after the round unless
-     *     there was none before
+     * @param asks whether the round queries DNS; the result arrives after the round, unless nothing
+     *     was cached before
      */
     private void round(boolean asks) throws InterruptedException {
         rounds.wake(ticker.nanos(), false);

@@ -104,7 +104,7 @@ class StateMachineVectorsTest {
         expect(row.get("after"), own ? "alpha" : "beta");
     }
 
-    /** The one row of several steps. */
+    /** Runs the only vector that has several steps. */
     @Test
     void confirmationsAreCountedUntilThereAreEnough() {
         var row =
@@ -188,8 +188,8 @@ class StateMachineVectorsTest {
     }
 
     /**
-     * One difference is on purpose: versions of fewer than six bytes stop members of most releases
-     * when they are relayed, so such a member is not taken in (19.1).
+     * One difference is deliberate: a member with fewer than six version bytes is refused, because
+     * relaying it stops members of most memberlist releases.
      */
     private void versions(StateRules rules, String input, Vectors after) {
         var numbers = input.replaceAll("[^0-9 ]", "").strip();
@@ -238,7 +238,7 @@ class StateMachineVectorsTest {
                                 .toList());
     }
 
-    /** Takes everything that is queued. */
+    /** Drains the gossip queue. */
     private List<PacketMessage> sent() {
         var messages = new ArrayList<PacketMessage>();
         var queued = new ArrayList<byte[]>();
@@ -301,7 +301,7 @@ class StateMachineVectorsTest {
                 new StateRules.Parts(table, news, awareness, timers, new Ears()));
     }
 
-    /** The few checks that the original makes. */
+    /** Makes only the few checks that memberlist makes. */
     private static final class AsTheOriginal implements Admission {
         @Override
         public Optional<String> refusal(Alive alive) {
@@ -319,7 +319,7 @@ class StateMachineVectorsTest {
         }
     }
 
-    /** Notes events in the words of the vectors. */
+    /** Records events under the names that the vectors use. */
     private final class Ears implements StateRules.Changes {
         @Override
         public void changed(long nowNanos, MemberEvent event) {

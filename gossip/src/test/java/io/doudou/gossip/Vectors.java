@@ -27,7 +27,6 @@ public final class Vectors {
         this.value = value;
     }
 
-    /** One of the parts of the file, by its name. */
     public static Vectors part(String name) {
         return ALL.get(name);
     }

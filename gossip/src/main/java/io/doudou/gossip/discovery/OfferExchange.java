@@ -43,7 +43,7 @@ final class OfferExchange implements ClusterApplication, AutoCloseable {
         waiting.offer(state);
     }
 
-    /** The response to a request has the form of a state. */
+    /** Handled like user state, because a requested catalog has the same format. */
     @Override
     public void received(Bytes payload) {
         waiting.offer(payload);

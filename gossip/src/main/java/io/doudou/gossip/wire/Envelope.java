@@ -3,8 +3,8 @@ package io.doudou.gossip.wire;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Label, encryption and compression of all messages of a cluster. Members with different ones
- * cannot communicate.
+ * Label, encryption and compression of all messages of a cluster. Members with different labels, or
+ * without a common key, cannot communicate.
  *
  * @param label the name of the cluster, at most 255 bytes in UTF-8; empty for none
  * @param labelCheck whether the label of received messages is checked

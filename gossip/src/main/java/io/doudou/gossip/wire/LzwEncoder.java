@@ -62,7 +62,7 @@ final class LzwEncoder {
         }
     }
 
-    /** Two slots per input byte, because each byte adds at most one entry. */
+    /** At least two slots per input byte, because each byte adds at most one entry. */
     private static int slots(int bytes) {
         int wanted = Integer.highestOneBit(Math.max(1, bytes)) << 2;
         return wanted <= 0 ? SLOTS_MAX : Math.clamp(wanted, SLOTS_MIN, SLOTS_MAX);

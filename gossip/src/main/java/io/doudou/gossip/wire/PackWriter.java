@@ -125,7 +125,7 @@ final class PackWriter {
         put(content);
     }
 
-    /** The length of bytes that follow. */
+    /** Writes the length prefix of the bytes that follow. */
     void rawHead(int count) {
         if (count < PackReader.FIX_RAW_END - PackReader.FIX_RAW) {
             put(PackReader.FIX_RAW | count);

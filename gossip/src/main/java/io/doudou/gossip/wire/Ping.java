@@ -8,7 +8,7 @@ package io.doudou.gossip.wire;
  *
  * @param sequence unsigned 32 bits, repeated in the response
  * @param node the name of the member; empty means any receiver
- * @param source where the response goes; {@link Source#NONE} on connections and from old members
+ * @param source where the response goes; {@link Source#NONE} if the sender names none
  */
 public record Ping(long sequence, String node, Source source)
         implements PacketMessage, StreamMessage {}

@@ -6,8 +6,8 @@ import java.util.List;
  * The whole list of a member (type 6): the opener of a connection sends its own, and gets that of
  * the other one.
  *
- * <p>A received list has no entries with names that are not UTF-8, or with an unknown status,
- * because such an entry matters to no other member.
+ * <p>When a list is read, entries with an unknown status, or a name that is empty or not UTF-8, are
+ * skipped; the other entries are still used.
  *
  * @param joins whether the opener is joining; repeated in the response
  * @param nodes all known members, including the sender itself and those that left

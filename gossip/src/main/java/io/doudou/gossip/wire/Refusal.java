@@ -43,10 +43,10 @@ public enum Refusal {
     /** A limit of {@link WireLimits}, or of depth or number of parts, is exceeded. */
     TOO_LARGE("it exceeds a limit"),
 
-    /** Set by the protocol: hosts are written in another {@link Dialect}. */
+    /** Hosts are written in another {@link Dialect}. Never reported: that has its own warning. */
     DIALECT_DIFFERS("hosts are written in another dialect"),
 
-    /** Set by the protocol: the {@link Versions} do not overlap, or there are none. */
+    /** The {@link Versions} do not overlap. Never reported: that has its own warning. */
     VERSIONS_DIFFER("the protocol versions do not fit");
 
     private final String sentence;

@@ -90,7 +90,7 @@ public final class Repeats {
         return (hash ^ hash >>> 16) & (texts.length - 1);
     }
 
-    /** Long contents are hashed by their ends only, because they are compared anyway. */
+    /** Long contents are only sampled, because they are compared in full anyway. */
     private static int hash(byte[] array, int from, int length) {
         int hash = length;
         int step = Math.max(1, length / 16);

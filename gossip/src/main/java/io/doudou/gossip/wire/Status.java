@@ -9,7 +9,7 @@ public enum Status {
     ALIVE(0),
     SUSPECT(1),
     DEAD(2),
-    /** It left. Members before 0.1.6 do not know this one. */
+    /** It left. memberlist before 0.1.6 does not know this status. */
     LEFT(3);
 
     private static final Status[] BY_CODE = values();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberSightingTest {
 
-    /** Specification of go-doudou, 12.2. */
+    /** The metadata of a go-doudou node. */
     private static final String GO =
             """
             {"_meta":{"service":"usersvc","routeRootPath":"/api","port":6061,\

@@ -15,7 +15,7 @@ import java.util.Map;
 
 class NodeMetaTest {
 
-    /** The sample of go-doudou.md 12.4, as a Go node writes it. */
+    /** Metadata as a go-doudou node writes them. */
     private static final String FROM_GO =
             "{\"_meta\":{\"service\":\"usersvc\",\"routeRootPath\":\"\",\"port\":6061,"
                     + "\"registerAt\":\"2021-10-01T09:00:00.5+08:00\",\"goVer\":\"go1.16.6\","

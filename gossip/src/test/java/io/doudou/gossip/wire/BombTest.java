@@ -169,7 +169,7 @@ class BombTest {
                                         + " ac5573657253746174654c656e 00")));
         var members = new byte[64 * KIB];
         Arrays.fill(members, (byte) PackReader.NIL);
-        // Each of these members is one more key that nobody knows, with a long value.
+        // Each of these members has only an unknown key with a long value.
         var member = new PackWriter();
         member.put(0x81);
         member.put(0xa1);
@@ -203,7 +203,7 @@ class BombTest {
                 .isLessThan(4L * MIB);
     }
 
-    /** Bytes one by one in the place where each costs another attempt: the work stays bounded. */
+    /** Bytes arrive one by one where each causes another parse; the work stays bounded. */
     @Test
     void aTrickleInsideAMapIsRefusedBeforeItCostsMuch() {
         for (var head :
@@ -248,7 +248,7 @@ class BombTest {
         return new Compression().compress(plain, plain.length).toArray();
     }
 
-    /** Bytes that the calling thread allocates meanwhile, assertions included. */
+    /** The bytes that the calling thread allocates during the work, assertions included. */
     private static long allocated(Runnable work) {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         work.run();

@@ -23,7 +23,7 @@ class CapturesTest {
         return captures().filter(capture -> capture.get("transport").text().equals("udp"));
     }
 
-    /** Streams between members, not those that were made by hand to provoke refusals. */
+    /** Streams between real members, without those crafted to provoke refusals. */
     static Stream<Vectors> streams() {
         return captures()
                 .filter(capture -> capture.get("transport").text().equals("tcp"))
@@ -86,7 +86,7 @@ class CapturesTest {
         assertThat(progress).isEqualTo(complete(Recorded.streamMessage(asked.getLast())));
     }
 
-    /** A refusal is answered with an error where the original answers with one. */
+    /** A refused stream gets an error reply wherever memberlist sends one. */
     @ParameterizedTest
     @MethodSource("provocations")
     void aStreamMadeByHandIsRefusedAsByMemberlist(Vectors capture) {
@@ -149,7 +149,7 @@ class CapturesTest {
         return Vectors.part("captures").get("items").list().stream();
     }
 
-    /** All bytes of all captures, for those who spoil them. */
+    /** The bytes of all captures, as input for fuzzing. */
     static List<byte[]> bytes(String transport) {
         return captures()
                 .filter(capture -> capture.get("transport").text().equals(transport))

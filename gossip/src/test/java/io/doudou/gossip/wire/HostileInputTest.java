@@ -28,7 +28,7 @@ class HostileInputTest {
 
     private final PacketCodec packets = codec(Envelope.plain());
 
-    /** Cases that the protocol must answer for, because their bytes are in order. */
+    /** Cases with a valid encoding, which the protocol handles and not the codec. */
     private static final List<String> ABOUT_PROTOCOL =
             List.of("tcp-silent-connection", "udp-ping-other-Node");
 
@@ -217,7 +217,7 @@ class HostileInputTest {
         assertThat(Opened.by(codec(envelope), out.toArray()).all).containsExactly(Refusal.EMPTY);
     }
 
-    /** Sealed as version 1, which adds no padding, and then called version 0. */
+    /** Encrypted as version 1, which adds no padding, and then marked as version 0. */
     @Test
     void udpEncryptedV0BadPadding() {
         for (int last : new int[] {0xff, 0, 17, 33}) {
@@ -311,7 +311,7 @@ class HostileInputTest {
         return new StreamCodec(envelope, WireLimits.STANDARD, new Random(1));
     }
 
-    /** The test of a case: its words, joined. */
+    /** The name of the test method for a case. */
     private static String method(String name) {
         var words = name.replace("--1", "-minus1").split("-");
         var method = new StringBuilder(words[0]);

@@ -48,7 +48,7 @@ class LzwTest {
 
     @Test
     void aTableThatIsNeverClearedFillsUpAndDecodingGoesOn() {
-        // Nothing but literals: entry 4095 is made, and no more.
+        // Only literals: the table fills up to entry 4095, and grows no further.
         var codes = new Codes();
         var expected = new byte[5000];
         for (int i = 0; i < expected.length; i++) {
@@ -70,7 +70,7 @@ class LzwTest {
         codes.add(LzwEncoder.LAST_CODE);
         codes.add(LzwEncoder.END);
 
-        // Entry 4095 is made by the 3839th byte: the one before it, and itself.
+        // The 3839th byte creates entry 4095, which holds the previous byte and this one.
         var inflated = inflate(codes.toArray(), PLENTY);
         assertThat(inflated).hasSize(3844);
         assertThat(Arrays.copyOfRange(inflated, 3840, 3844)).containsExactly(-3, -2, -3, -2);

@@ -143,7 +143,7 @@ class MessageVectorsTest {
         assertThat(Opened.by(codec, vector.get("hex").hex()).all).containsExactly(message);
     }
 
-    /** What a go-doudou member sends: hosts are texts, everything else is the same. */
+    /** In go-doudou's messages hosts are text; everything else is the same. */
     @Test
     void messagesOfGoDoudouHaveItsBytes() {
         var host = Dialect.GO_DOUDOU.host("10.0.0.5");
@@ -205,7 +205,7 @@ class MessageVectorsTest {
         return out.toByteArray();
     }
 
-    /** Where the value ends that begins here. */
+    /** The end of the value that begins at this position. */
     private static int after(byte[] message, int at) {
         int head = message[at] & 0xff;
         return switch (head) {

@@ -10,7 +10,7 @@ final class Opened implements PacketInbox {
     final List<Refusal> refusals = new ArrayList<>();
     final List<Object> all = new ArrayList<>();
 
-    /** Everything in one datagram. */
+    /** Decodes one datagram. */
     static Opened by(PacketCodec codec, byte[] datagram) {
         var opened = new Opened();
         codec.open(datagram, 0, datagram.length, opened);

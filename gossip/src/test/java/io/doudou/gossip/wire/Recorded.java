@@ -70,7 +70,7 @@ final class Recorded {
                 Bytes.of(message.get("user_state").hex()));
     }
 
-    /** The bytes of the message itself, the last layer of those that the vectors list. */
+    /** Builds the message that a vector describes. */
     static StreamMessage streamMessage(Vectors message) {
         return switch (message.get("message").text()) {
             case "ping" -> ping(message.get("fields"));
@@ -94,7 +94,7 @@ final class Recorded {
                         : Envelope.Compression.NONE);
     }
 
-    /** A chance that gives the same nonce again and again. */
+    /** A random generator that always yields this nonce. */
     static RandomGenerator nonce(byte[] nonce) {
         return new RandomGenerator() {
             @Override

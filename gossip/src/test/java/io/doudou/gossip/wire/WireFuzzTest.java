@@ -83,7 +83,7 @@ class WireFuzzTest {
                 });
     }
 
-    /** Damage inside what is encrypted: reachable only with the key, and by nobody's accident. */
+    /** Corrupts the plaintext before encrypting it, which only a holder of the key can do. */
     @Test
     void corruptedContentsOfWellSealedDatagramsAreReadOrRefused() {
         var envelope = Envelope.plain().withKeyRing(KeyRing.of(KEY));
@@ -99,7 +99,7 @@ class WireFuzzTest {
                 ROUNDS / 4);
     }
 
-    /** What was understood is sent on as it was understood. */
+    /** Checks that each decoded message stays the same when it is encoded and decoded again. */
     private static void openAndRepeat(PacketCodec codec, byte[] input) {
         var opened = Opened.by(codec, input);
         assertThat(opened.all).isNotNull();
@@ -178,7 +178,7 @@ class WireFuzzTest {
         };
     }
 
-    /** Tokens of MessagePack, types, and lengths at the edge. */
+    /** MessagePack tokens, message types and boundary lengths. */
     private static final int[] INTERESTING = {
         0x00, 0x01, 0x06, 0x07, 0x08, 0x09, 0x0a, 0x0c, 0x0d, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0,
         0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc9, 0xcb, 0xcc, 0xcf, 0xd0, 0xd3, 0xd8, 0xd9, 0xda, 0xdb,
@@ -198,7 +198,7 @@ class WireFuzzTest {
         return changed;
     }
 
-    /** The beginning of one, up to a position, and a range of another behind it. */
+    /** The first array up to a position, followed by a range of the other. */
     private static byte[] join(byte[] bytes, int at, byte[] other, int from, int to) {
         int length = Math.min(at, bytes.length);
         var joined = Arrays.copyOf(bytes, length + to - from);
@@ -206,7 +206,7 @@ class WireFuzzTest {
         return joined;
     }
 
-    /** What was sent, and what was found below its encryption and label. */
+    /** The captured bytes, and their content after label and encryption are removed. */
     private static List<byte[]> plainAndSealed(String transport) {
         var all = new ArrayList<>(CapturesTest.bytes(transport));
         var key = transport.equals("udp") ? "decoded" : "request_decoded";
@@ -234,7 +234,7 @@ class WireFuzzTest {
         };
     }
 
-    /** Something done with a spoiled input. */
+    /** An action on a mutated input. */
     private interface Attempt {
         void on(byte[] input, SplittableRandom chance);
     }
