@@ -37,7 +37,7 @@ final class Hostile {
         this.address = world.newAddress();
     }
 
-    /** Sends one packet to one process; a member that it names counts as disturbed from now on. */
+    /** Sends one packet to one process; a member that it declares dead counts as disturbed. */
     void shoot(long nowNanos) {
         var targets = world.running();
         var target = targets.get(random.nextInt(targets.size()));

@@ -309,7 +309,7 @@ final class Scenario {
         return since;
     }
 
-    /** Resolves the name of all members again. */
+    /** Gives every member the addresses of all members as seeds, as a name server would. */
     private void lookUp() {
         var addresses = world.members().stream().map(NodeProcess::address).toList();
         world.members().forEach(process -> process.membership().seeds(addresses));

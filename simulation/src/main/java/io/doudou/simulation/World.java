@@ -28,9 +28,7 @@ import java.util.random.RandomGenerator;
  */
 final class World {
 
-    /**
-     * The limit of every member list; more than any scenario has members, so a test can reach it.
-     */
+    /** The limit of every member list, and so the largest cluster that can be measured. */
     static final int MEMBERS_MAX = 20_000;
 
     /** Up to this size everything is checked at every step. */
