@@ -46,7 +46,7 @@ public final class DnsRegistry implements Registry {
     /**
      * {@inheritDoc}
      *
-     * <p>Writes nothing to DNS; it only adds the service to {@link #list}.
+     * <p>Writes nothing to DNS; it follows the service, and warns if DNS lacks it after a minute.
      */
     @Override
     public synchronized void register(Service service) {
@@ -80,7 +80,7 @@ public final class DnsRegistry implements Registry {
                 : records.find(name).services();
     }
 
-    /** The services that this process offers or has looked up, because DNS cannot list names. */
+    /** The services with nodes that this process offers or looked up: DNS cannot list names. */
     @Override
     public List<String> list() {
         requireOpen();

@@ -213,7 +213,7 @@ final class NameServers {
             }
             failures.add(Failure.of(server, response.getRcode()));
         } catch (ExecutionException away) {
-            failures.add(new Failure(server.address(), "does not answer"));
+            failures.add(new Failure(server.address(), "does not respond"));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while waiting for DNS", stopped);

@@ -55,7 +55,7 @@ final class ServiceRecords {
     record Found(List<Service> services, Duration timeToLive) {
 
         private static Found of(String service, Stream<Node> nodes, Duration timeToLive) {
-            // A host with several ports becomes one node, with the lowest port.
+            // Records with the same node id become one node, with the lowest port.
             var byId = nodes.collect(toMap(Node::id, node -> node, (one, other) -> one));
             var sorted = byId.values().stream().sorted(Comparator.comparing(Node::id)).toList();
             return new Found(

@@ -62,7 +62,7 @@ class ConsulByDnsTest {
                 .containsExactlyInAnyOrder("http://127.0.0.1:7001", "http://127.0.0.2:7002");
     }
 
-    /** Consul refuses to tell the addresses of hosts in zones of others. */
+    /** Consul refuses to resolve hosts outside its own zone. */
     @Test
     void aNodeMayHaveANameOfAnotherZone() throws Exception {
         agent.register("named", "127.0.0.2", 7001, "passing");
@@ -74,7 +74,7 @@ class ConsulByDnsTest {
                 .containsExactlyInAnyOrder("http://127.0.0.2:7001", "http://shop.example:7002");
     }
 
-    /** In a datagram Consul sends those that fit, and does not say that there are more. */
+    /** Over UDP Consul sends only the nodes that fit, and does not set the truncation flag. */
     @Test
     void allOfManyNodesAreFound() throws Exception {
         for (var i = 1; i <= 50; i++) {

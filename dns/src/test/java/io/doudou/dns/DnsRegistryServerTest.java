@@ -71,7 +71,7 @@ class DnsRegistryServerTest {
                         new Node("orders-1", "http://10.0.1.2:8081", Map.of()));
     }
 
-    /** As Consul answers for two programs on one machine. */
+    /** Consul returns such records for two programs on one machine. */
     @Test
     void aHostMayHaveSeveralNodes() {
         server.add("machine", Type.A, "10.0.2.1");
@@ -93,7 +93,7 @@ class DnsRegistryServerTest {
         return org.assertj.core.groups.Tuple.tuple(values);
     }
 
-    /** No packet of UDP has room for as many. */
+    /** This many do not fit into a UDP packet. */
     @Test
     void twoHundredNodesAreFoundWhole() {
         var nodes =
@@ -152,7 +152,7 @@ class DnsRegistryServerTest {
             assertThatThrownBy(() -> registry.lookup("other"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("other.svc.test.")
-                    .hasMessageContaining("does not answer");
+                    .hasMessageContaining("does not respond");
             awaitHindered(registry);
             assertThat(ids(registry.lookup("known"))).containsExactly("10.0.0.5:6060");
 
@@ -167,7 +167,7 @@ class DnsRegistryServerTest {
         }
     }
 
-    /** Until the worker of a service has noticed that the server is away. */
+    /** Waits until the worker of a service has noticed that the server is down. */
     private static void awaitHindered(DnsRegistry registry) {
         eventually(
                 () ->

@@ -51,7 +51,7 @@ final class KnotServer implements AutoCloseable {
                 zonefile-sync: -1
             """;
 
-    /** Neither presence nor absence may be remembered. */
+    /** All TTLs are 0, so that neither records nor their absence are cached. */
     private static final String ZONE =
             """
             svc.test. 0 SOA ns.svc.test. admin.svc.test. 1 3600 600 86400 0
@@ -131,7 +131,7 @@ final class KnotServer implements AutoCloseable {
                 .with(DnsOptions.REFRESH, Duration.ofMillis(20));
     }
 
-    /** Enters the nodes of a service, as Kubernetes does for a headless one. */
+    /** Adds the nodes of a service, as Kubernetes does for a headless Service. */
     void add(Service service) {
         var update = new Update(name("svc.test."));
         for (var node : service.nodes()) {
@@ -163,7 +163,7 @@ final class KnotServer implements AutoCloseable {
         add(name, type, data, 0);
     }
 
-    /** Adds a record with a time to live in seconds, which all of its name and type get. */
+    /** Adds a record; its TTL in seconds then applies to all records of that name and type. */
     void add(String name, int type, String data, long timeToLive) {
         var update = new Update(name("svc.test."));
         try {
