@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The network interfaces in use. Packets are received on all of them and on loopback, and sent over
- * loopback only where there is nothing else.
+ * The network interfaces in use. Packets are received on all of them, and sent over loopback only
+ * where there is nothing else.
  */
 record Interfaces(List<NetworkInterface> heard, List<NetworkInterface> spoken) {
 

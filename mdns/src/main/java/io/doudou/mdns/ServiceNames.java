@@ -12,7 +12,7 @@ final class ServiceNames {
 
     private final Domains domains;
 
-    /** When each was last received. */
+    /** The time at which each name was last received. */
     private final Map<String, Long> names = new LinkedHashMap<>();
 
     private boolean isAsked;

@@ -32,7 +32,7 @@ class MdnsRegistryContractTest extends RegistryContract {
         return open(network, Settings.none());
     }
 
-    /** With its sockets inside. */
+    /** Opens a registry whose sockets are inside the network namespace. */
     static MdnsRegistry open(OwnNetwork network, Settings settings) throws Exception {
         return network.call(
                 () -> {

@@ -90,7 +90,7 @@ class OddNetworksTest {
             network.call(() -> flood(20_000));
             try (var watch = here.watch("survivor")) {
                 var seen = watch.next();
-                // What is asked while buffers are full of the flood may be lost.
+                // Queries may be lost while the flood fills the buffers.
                 while (seen.isPresent() && seen.get().isEmpty()) {
                     seen = watch.next();
                 }

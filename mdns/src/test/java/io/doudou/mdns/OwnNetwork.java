@@ -39,7 +39,7 @@ final class OwnNetwork implements AutoCloseable {
         return network;
     }
 
-    /** One whose only interface is down. */
+    /** A namespace whose only interface is down. */
     static OwnNetwork without() throws Exception {
         IP.require();
         var network = new OwnNetwork();
@@ -47,7 +47,7 @@ final class OwnNetwork implements AutoCloseable {
         return network;
     }
 
-    /** What the work gives that is done inside. */
+    /** Runs the work inside the namespace, and returns its result. */
     <T> T call(Callable<T> work) throws Exception {
         try {
             return inside.submit(work).get();

@@ -39,7 +39,7 @@ final class Rig {
         }
     }
 
-    /** What the packet of a question is answered with. */
+    /** Receives a query, and returns the responses. */
     List<DnsMessage> ask(String name, int type) {
         return receive(DnsWriter.write(DnsMessage.query(Question.of(name, type))));
     }
@@ -56,14 +56,14 @@ final class Rig {
         receive(DnsWriter.write(message));
     }
 
-    /** Follows a service as a look-up does; what is asked. */
+    /** Follows a service as a look-up does; returns the queries. */
     List<DnsMessage> follow(String name) {
         var service = protocol.follow(name, now);
         service.isSearched = true;
         return messages(protocol.ask(service, now));
     }
 
-    /** Moves the time step by step; everything that is sent meanwhile, and when. */
+    /** Advances the clock in steps; returns the messages sent meanwhile, with their times. */
     List<Sent> pass(Duration time) {
         var sent = new ArrayList<Sent>();
         long end = now + time.toNanos();
@@ -84,7 +84,7 @@ final class Rig {
         return view.lookup(service).stream().flatMap(each -> each.nodes().stream()).toList();
     }
 
-    /** A node of somebody else. */
+    /** The records of another program's node. */
     static NodeRecords other(String service, String id, int port) {
         return other(service, id, port, "micro.");
     }
@@ -95,7 +95,7 @@ final class Rig {
         return NodeRecords.node(new Publication(id, address, port, payload), domain, "there.");
     }
 
-    /** As somebody else answers who asks for the service. */
+    /** The response of that node to a query for its service. */
     static DnsMessage answer(NodeRecords offer) {
         return offer.answer(Question.of(offer.service(), RecordType.PTR)).orElseThrow();
     }
@@ -104,6 +104,5 @@ final class Rig {
         return outgoing.stream().map(Outgoing::message).toList();
     }
 
-    /** A message that went out. */
     record Sent(Duration at, DnsMessage message) {}
 }

@@ -88,7 +88,7 @@ class TwoRegistriesTest {
         }
     }
 
-    /** The node that is wanted is announced when the other one has been heard of. */
+    /** The wanted node is announced only after the first one has responded. */
     @Test
     void aLookUpOfParticularNodesWaitsBeyondTheFirstResponse() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));
@@ -114,7 +114,7 @@ class TwoRegistriesTest {
         }
     }
 
-    /** A wait for a while of silence would never end: the clock stands still. */
+    /** The clock is stopped, so a look-up that waited for further responses would never end. */
     @Test
     void besideAWatchTheFirstResponseIsEnough() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));

@@ -8,12 +8,11 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Packets that programs of go-micro sent, by their names. */
+/** Packets recorded from go-micro programs, by name. */
 public final class Recorded {
 
     private Recorded() {}
 
-    /** All of them. */
     public static Map<String, byte[]> packets() {
         var packets = new TreeMap<String, byte[]>();
         try (var file = Recorded.class.getResourceAsStream("/io/doudou/mdns/packets.txt")) {
@@ -28,7 +27,6 @@ public final class Recorded {
         return packets;
     }
 
-    /** One of them. */
     public static byte[] packet(String name) {
         return packets().get(name);
     }

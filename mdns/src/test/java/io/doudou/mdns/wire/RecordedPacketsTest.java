@@ -83,7 +83,7 @@ class RecordedPacketsTest {
         var message = DnsReader.read(Recorded.packet("v5-list"));
 
         assertThat(((ResourceRecord.Text) message.answers().get(3)).pieces()).isEmpty();
-        // Byte for byte, up to where a name that stood before is a pointer.
+        // The empty TXT record is written as it was read; name compression may differ.
         assertThat(DnsWriter.write(message)).containsSequence(0, 16, 0, 1, 0, 0, 0, 120, 0, 0);
     }
 

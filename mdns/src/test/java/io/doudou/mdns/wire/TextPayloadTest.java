@@ -67,7 +67,7 @@ class TextPayloadTest {
     void keysAreWrittenInTheOrderOf2016() {
         var json = new String(TextPayload.inflated(OF_2016), UTF_8);
 
-        // Only the order of the metadata is anybody's.
+        // Only the order of the metadata entries may differ.
         assertThat(new String(TextPayload.inflated(GREETER.pieces()), UTF_8))
                 .startsWith(json.substring(0, json.lastIndexOf("\"Metadata\":{") + 12))
                 .hasSameSizeAs(json);

@@ -27,7 +27,7 @@ class WireFuzzTest {
     private static final long SEED = Long.getLong("doudou.fuzz.seed", 1);
     private static final long ALLOCATED_MAX = 8L << 20;
 
-    /** Lengths at the edge, pointers, types. */
+    /** Boundary lengths, pointers and record types. */
     private static final int[] INTERESTING = {
         0x00, 0x01, 0x0c, 0x10, 0x1c, 0x21, 0x3f, 0x40, 0x7f, 0x80, 0xbf, 0xc0, 0xc1, 0xff
     };
@@ -56,7 +56,7 @@ class WireFuzzTest {
         }
     }
 
-    /** What was understood is written as it was understood, and its payload is read or refused. */
+    /** Checks that a decoded message survives a round trip, and its payload is read or refused. */
     private static void readAndRepeat(byte[] packet) {
         var message = DnsReader.read(packet);
         assertThat(DnsReader.read(DnsWriter.write(message))).isEqualTo(message);
@@ -100,7 +100,7 @@ class WireFuzzTest {
         return changed;
     }
 
-    /** The beginning of one, up to a position, and the end of another behind it. */
+    /** The first array up to a position, followed by the end of the other. */
     private static byte[] join(byte[] bytes, int at, byte[] other, int from) {
         var joined = Arrays.copyOf(bytes, at + other.length - from);
         System.arraycopy(other, from, joined, at, other.length - from);
