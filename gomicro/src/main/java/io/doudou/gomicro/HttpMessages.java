@@ -71,7 +71,7 @@ final class HttpMessages {
             }
             var colon = line.indexOf(':');
             if (colon < 1 || line.charAt(colon - 1) <= ' ' || line.charAt(0) <= ' ') {
-                throw malformed("A header is a name, a colon and a value.");
+                throw malformed("A header must have a name, a colon and a value.");
             }
             headers.add(line.substring(0, colon), line.substring(colon + 1).strip());
         }
@@ -171,12 +171,12 @@ final class HttpMessages {
             if (each == '\n') {
                 var last = line.length() - 1;
                 if (last < 0 || line.charAt(last) != '\r') {
-                    throw malformed("A line ends with CR and LF.");
+                    throw malformed("A line must end with CR and LF.");
                 }
                 return line.substring(0, last);
             }
             if (!line.isEmpty() && line.charAt(line.length() - 1) == '\r') {
-                throw malformed("A line ends with CR and LF.");
+                throw malformed("A line must end with CR and LF.");
             }
             line.append(each);
         }

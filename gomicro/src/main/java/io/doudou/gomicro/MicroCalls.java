@@ -142,8 +142,8 @@ final class MicroCalls {
                 400,
                 "stream.unopened",
                 procedure
-                        + " streams: each message must have the field Micro-Stream, on a"
-                        + " connection of HTTP/1.1 for the stream alone.");
+                        + " is a streaming method: it needs its own HTTP/1.1 connection, and"
+                        + " the header Micro-Stream in each message.");
     }
 
     /** The error text of go-micro's servers for an unknown procedure. */

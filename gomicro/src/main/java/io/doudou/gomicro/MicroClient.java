@@ -42,17 +42,16 @@ final class MicroClient implements Protocol.Client {
     private final MessageForm form;
 
     /**
-     * No two calls have the same id: a server of go-micro would take the second one for a message
-     * of the first, if that has just had its response, and never respond. Release 1.18 reads {@code
-     * Micro-Id}. Release 5 overlooks it over HTTP, and reads only {@code Micro-Stream}, which does
-     * not make a stream of a call.
+     * The next call id. A go-micro server takes a repeated id for a message of the call that just
+     * ended, and never responds. Release 1.18 reads the id from {@code Micro-Id}. Over HTTP release
+     * 5 reads it only from {@code Micro-Stream}, which unary calls therefore send too.
      */
     private final AtomicLong ids = new AtomicLong();
 
     MicroClient(Remote node) {
         this.node = node;
         var usual = node.codec().map(MessageForm::of).orElse(MessageForm.JSON);
-        // Over HTTP, Doudou nodes are called by their routes.
+        // An HTTP node here is not a Doudou node, because those are called by their routes.
         var isOther = node.isHttp() || node.node().metadata().containsKey(SERVER);
         this.form = isOther ? usual.ofOthers() : usual;
     }
@@ -63,8 +62,8 @@ final class MicroClient implements Protocol.Client {
     }
 
     /**
-     * Messages are JSON where their fields are unknown, and in streams instead of encodings with an
-     * envelope, which has no place for their end.
+     * Falls back to JSON when the call has no message descriptors, and for streams when the
+     * encoding has an envelope, which cannot mark the end of a stream.
      */
     @Override
     public Outcome call(NodeCall call) {

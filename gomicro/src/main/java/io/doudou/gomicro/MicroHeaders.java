@@ -52,8 +52,8 @@ final class MicroHeaders {
     /**
      * Whether a JSON caller is a Doudou program, and so uses Doudou's JSON mapping.
      *
-     * @param scheme of its request: earlier releases name no {@code User-Agent} over HTTP, while
-     *     libraries for HTTP do
+     * @param scheme of its request; over HTTP, earlier Doudou releases are recognized by the
+     *     missing {@code User-Agent}, which HTTP libraries always send
      */
     static boolean isOwnJson(HeaderList headers, String scheme) {
         return OWN_JSON.equals(headers.get("Accept"))

@@ -13,7 +13,7 @@ final class MicroMessage {
 
     private MicroMessage() {}
 
-    /** Creates a message with these headers; a repeated one is kept once. */
+    /** Creates a message with these headers; of a repeated one, the first value is kept. */
     static Message of(HeaderList headers, String contentType, byte[] body) {
         var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         for (int i = 0; i < headers.count(); i++) {

@@ -60,7 +60,7 @@ final class MicroServer implements Protocol.Server {
         return MicroHeaders.timeoutNanos(head.headers());
     }
 
-    /** go-micro clients ignore the announcement, and replace connections themselves. */
+    /** go-micro clients ignore {@code Connection: close}, and replace connections themselves. */
     @Override
     public boolean isReconnecting() {
         return false;

@@ -73,8 +73,8 @@ record PackEnvelope(byte[] id, byte[] message) {
     }
 
     /**
-     * The message of a response; empty when that is bare, or an error. Without an envelope around
-     * the request there is none, and a list of four values would look like one.
+     * The message of a response; empty when it is bare or an error. Only responses to requests in
+     * an envelope are opened, because a bare list of four values could look like one.
      */
     static Optional<byte[]> answer(MessageForm form, byte[] body) {
         if (!isFor(form) || !isEnvelope(body, RESPONSE)) {
@@ -95,7 +95,7 @@ record PackEnvelope(byte[] id, byte[] message) {
         return body.length >= SIZE && (body[0] & 0xFF) == (LIST | SIZE) && body[1] == kind;
     }
 
-    /** The plugin writes texts, other programs numbers. */
+    /** Skips the id, which go-micro's plugin writes as a string and other programs as a number. */
     private static void skipId(ByteBuffer in) {
         var kind = in.get(in.position()) & 0xFF;
         if (kind >= 0xCC && kind <= 0xD3) {

@@ -103,7 +103,7 @@ record ProtoEnvelope(String procedure, long sequence, String error, byte[] messa
         }
     }
 
-    /** A response as its releases write it: an error has no message. */
+    /** Encodes this as a response; the error field is written even when it is empty. */
     public byte[] response() {
         var head = head();
         head.write(ERROR);

@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Handles calls that arrive as messages or bidirectional streams of a transport, by the same
- * procedures.
+ * Handles calls that arrive as messages or bidirectional streams of a transport such as NATS.
  *
  * @param transport its name, used where the address of a client would be
  */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 
-/** One streamed call over a bidirectional stream of a transport. For the thread that runs it. */
+/** One streamed call over a bidirectional stream of a transport. Not thread-safe. */
 final class TransportStream {
 
     private static final byte[] NOTHING = {};
