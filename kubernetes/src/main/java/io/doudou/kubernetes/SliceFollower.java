@@ -36,7 +36,7 @@ final class SliceFollower implements AutoCloseable {
         /** One slice is gone. */
         void removed(Slice slice);
 
-        /** Called at each new watch, when the view is up to date. */
+        /** Called before each attempt to watch, once the slices have been listed. */
         void checked();
     }
 
@@ -81,7 +81,7 @@ final class SliceFollower implements AutoCloseable {
     }
 
     /**
-     * Makes sure that the slices are loaded; only the first call blocks.
+     * Makes sure that the slices are loaded; blocks only until that has succeeded once.
      *
      * @throws Unreachable when they cannot be loaded
      */

@@ -174,7 +174,7 @@ class KubernetesRegistryServerTest {
             api.put("orders-2", "orders", pods(2));
             for (var watch : watches) {
                 while (ids(watch.next().orElseThrow()).size() < 200) {
-                    // The next snapshot has more.
+                    // Wait for a snapshot with more nodes.
                 }
             }
             assertThat(Duration.ofNanos(System.nanoTime() - begun))
@@ -235,10 +235,10 @@ class KubernetesRegistryServerTest {
         assertThat(best).isLessThan(1000);
     }
 
-    /** Reads until the service has just these nodes. */
+    /** Reads until the service has exactly these nodes. */
     private static void until(Watch watch, String... ids) throws InterruptedException {
         while (!ids(watch.next().orElseThrow()).equals(List.of(ids))) {
-            // The next snapshot may have them.
+            // Wait for the next snapshot.
         }
     }
 

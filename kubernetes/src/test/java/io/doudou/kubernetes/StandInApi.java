@@ -142,7 +142,7 @@ final class StandInApi implements AutoCloseable {
         cut();
     }
 
-    /** From now on only another token counts, which the pod finds in the file. */
+    /** Rotates the token: only the new one in the file is accepted from now on. */
     void renewToken() throws IOException {
         synchronized (this) {
             token = "second";
@@ -151,7 +151,7 @@ final class StandInApi implements AutoCloseable {
         Files.writeString(account.resolve("token"), "second\n");
     }
 
-    /** Answers everything with this status; 200 for as it should be. */
+    /** Responds to every request with this status; 200 restores normal behaviour. */
     synchronized void answer(int other) {
         status = other;
         cut();
@@ -161,14 +161,14 @@ final class StandInApi implements AutoCloseable {
         return lists;
     }
 
-    /** Blocks until so many watches have begun in all. */
+    /** Blocks until this many watches have begun in total. */
     synchronized void awaitWatches(int count) throws InterruptedException {
         while (watches < count) {
             wait();
         }
     }
 
-    /** Blocks until so many requests have been refused. */
+    /** Blocks until this many requests have been refused. */
     synchronized void awaitRefusals(int count) throws InterruptedException {
         while (refusals < count) {
             wait();
