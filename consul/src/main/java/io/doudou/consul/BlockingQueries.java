@@ -63,7 +63,7 @@ final class BlockingQueries implements LeasedRegistry.Reader {
 
     @Override
     public List<Service> read(String name) {
-        var what = "tell who offers " + name;
+        var what = "list the nodes of " + name;
         return found(what, name, ask(what, path(name))).healthy();
     }
 

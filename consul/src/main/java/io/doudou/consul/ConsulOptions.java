@@ -56,8 +56,9 @@ public final class ConsulOptions {
                     .within(Duration.ofSeconds(1), Duration.ofMinutes(10));
 
     /**
-     * The timeout for connecting to Consul and for each response, except to watches. A shorter one
-     * fails look-ups sooner, but an agent takes seven seconds to report that it has no leader.
+     * The timeout for connecting to Consul and for each response, except to watches and heartbeats.
+     * A shorter one fails look-ups sooner, but an agent takes seven seconds to report that it has
+     * no leader.
      */
     public static final Option<Duration> TIMEOUT =
             Option.duration("GDD_CONSUL_TIMEOUT", Duration.ofSeconds(10))

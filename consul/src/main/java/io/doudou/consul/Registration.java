@@ -117,7 +117,7 @@ record Registration(String id, Service told) {
         return meta;
     }
 
-    /** Formats a duration as Go does: {@code 1m30s}, {@code 500ms}. */
+    /** Formats a duration so that Go parses it: {@code 1m30s}, {@code 500ms}. */
     static String text(Duration duration) {
         var text = new StringBuilder();
         if (duration.toHours() > 0) {

@@ -39,7 +39,7 @@ record Tags(String version, List<Endpoint> endpoints, Map<String, String> metada
     private static final char COMPRESSED = '-';
     private static final char PLAIN = '=';
 
-    /** Encodes them as tags: metadata, endpoints, version. */
+    /** The encoded tags, in this order: metadata, endpoints, version. */
     List<String> texts() {
         var texts = new ArrayList<String>();
         new TreeMap<>(metadata)

@@ -33,7 +33,7 @@ class ConsulRegistryContractTest extends RegistryContract {
         return new ConsulRegistry(server.settings(), Ticker.system(), new Random(1));
     }
 
-    /** An agent tells its server of changes a moment later. */
+    /** An agent reports changes to its server with a short delay. */
     @Override
     protected Duration patience() {
         return Duration.ofSeconds(20);

@@ -137,7 +137,7 @@ class ConsulRegistryServerTest {
             assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
                     .isLessThan(Duration.ofSeconds(5));
             registry.register(Service.of("users", List.of(node("users-2", "http://127.0.0.1:1"))));
-            // No snapshot in between has fewer nodes: the one that was known stays all the time.
+            // No snapshot in between has fewer nodes: the known one stays listed throughout.
             assertThat(watch.next().orElseThrow().getFirst().nodes())
                     .extracting(Node::id)
                     .containsExactlyInAnyOrder("users-1", "users-2");

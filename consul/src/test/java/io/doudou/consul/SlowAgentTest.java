@@ -136,7 +136,7 @@ class SlowAgentTest {
         }
     }
 
-    /** As Consul does that is started again with its data. */
+    /** Consul behaves like this when it restarts with its data. */
     @Test
     void nodesThatAreBrieflyMissingAfterAnOutageAreKept() throws Exception {
         answer("[" + ONE + "]", "", "[" + ONE + "]", "[]");
@@ -157,7 +157,7 @@ class SlowAgentTest {
         }
     }
 
-    /** Responds with these in turn, and then with two nodes; an empty text makes no sense. */
+    /** Responds with these bodies in turn, then with two nodes; an empty body is invalid JSON. */
     private void answer(String... first) {
         var answers = new LinkedBlockingQueue<>(List.of(first));
         agent.createContext(

@@ -59,7 +59,7 @@ class TroubledAgentTest {
                 var watch = registry.watch("users")) {
             registry.register(USERS);
             while (watch.next().orElseThrow().isEmpty()) {
-                // The next answer is that it was registered.
+                // Wait until the node is registered.
             }
             server.delete("/v1/acl/token/" + accessor, "X-Consul-Token", "root");
             eventually(() -> isRefused(registry));
@@ -70,7 +70,7 @@ class TroubledAgentTest {
         }
     }
 
-    /** Makes the token anew, and returns by what it can be deleted. */
+    /** Creates the token again, and returns its accessor id, by which it is deleted. */
     private String allow() {
         var policy = "{\"SecretID\":\"%s\",\"Policies\":[{\"Name\":\"global-management\"}]}";
         return server.put("/v1/acl/token", policy.formatted(TOKEN), "X-Consul-Token", "root")
