@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
  */
 final class Cast implements AutoCloseable {
 
-    /** In which others notice what one of them said. */
+    /** How long a failing test keeps collecting the members' output. */
     private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
     private final Loopback addresses = Loopback.cluster();
     private final List<Peer> peers = new ArrayList<>();
 
-    /** An address that nobody has yet. */
+    /** An unused address. */
     String address() {
         return addresses.next();
     }
@@ -71,7 +71,7 @@ final class Cast implements AutoCloseable {
         }
     }
 
-    /** Waits until each of these lists these and nobody else. */
+    /** Waits until each of these peers lists exactly these peers. */
     static void awaitOnly(Duration patience, Peer... all) {
         var names = Arrays.stream(all).map(Peer::name).toList();
         var until = System.nanoTime() + patience.toNanos();
@@ -81,8 +81,8 @@ final class Cast implements AutoCloseable {
     }
 
     /**
-     * Waits for so long, in which no member may tell what matches; if one does, the failure tells
-     * what all of them said and logged until a moment later, and how the machine was.
+     * Asserts that no member prints a matching line during this time. The failure message has the
+     * output and logs of all members, and the stalls of the machine.
      */
     static void expectCalm(String pattern, Duration time, Peer... all) {
         try (var machine = new Machine()) {

@@ -39,7 +39,7 @@ class ComingBackTest {
     @Test
     void atItsOwnAddressAfterTheOnlySeedIsGone() {
         var seed = site.host().on("lan", "10.9.0.3/24").call("GDD_MEM_NAME=seed", PORT);
-        // It joins with its first call, which finds nobody.
+        // It joins with its first call, which finds no node.
         Site.ready(seed).ask("John", "(answer|error)");
         var caller = two.call("GDD_MEM_SEED=10.9.0.3:7946");
         var before = one.serve(PORT, "GDD_MEM_SEED=10.9.0.3:7946");
@@ -63,7 +63,7 @@ class ComingBackTest {
         assertCalled(caller, other.serve(PORT, "GDD_MEM_SEED=seed:7946"));
     }
 
-    /** Calls until one succeeds; how soon that is in a quiet world is tested with virtual time. */
+    /** Calls until one succeeds; how fast that is, other tests check with virtual time. */
     private static void assertCalled(Program caller, Program server) {
         Site.ready(server);
         var answer = caller.ask("John", "(answer|error)");

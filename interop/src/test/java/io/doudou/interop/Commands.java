@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.util.function.Consumer;
 
-/** What a Java program is told by a test, and tells it, line by line. */
+/** The line protocol between a test and a Java program: commands in, reports out. */
 final class Commands {
 
     private Commands() {}
 
-    /** Hands over each line, until one is {@code end} or there are no more. */
+    /** Passes each input line to the action, until {@code end} or the end of the input. */
     static void obey(Consumer<String> act) throws IOException {
         try (var lines = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             var line = lines.readLine();

@@ -122,7 +122,7 @@ class ConsulTest {
         var text = Speaker.TEXT;
 
         eventually(() -> inProtobuf.json(Speaker.call("Hello", text, "a"), text).equals("Hello a"));
-        // Release 5 mixes up what it sends too quickly, so there is one message.
+        // Release 5 garbles messages that it sends in quick succession, so only one is sent.
         try (var numbers = inProtobuf.items(Speaker.call("Count", text, "1"), text)) {
             assertThat(numbers.next()).isEqualTo("1");
             assertThat(numbers.next()).isNull();

@@ -1,12 +1,12 @@
 package io.doudou.interop;
 
-/** How a program comes to its end. */
+/** The ways in which a test ends a program. */
 enum End {
     /** By {@code kill -9}. */
     KILLED,
-    /** In an orderly way, by SIGTERM. */
+    /** Gracefully, by SIGTERM. */
     TERMINATED,
-    /** In an orderly way, because its commands have come to their end. */
+    /** Gracefully, at the end of its input. */
     FINISHED;
 
     void of(Program program) {

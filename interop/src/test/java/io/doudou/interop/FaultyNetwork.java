@@ -10,9 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A network of its own on this machine, whose hosts are namespaces on one bridge, and which loses
- * packets and falls apart when told. Where namespaces are not permitted, tests that ask for one are
- * skipped. Closing takes everything away again.
+ * A virtual network of namespaces on one bridge, in which tests inject packet loss and partitions.
+ * Tests that need it are skipped where namespaces are not permitted. Closing removes it.
  */
 final class FaultyNetwork implements AutoCloseable {
 
@@ -26,7 +25,7 @@ final class FaultyNetwork implements AutoCloseable {
         this.hosts = hosts;
     }
 
-    /** A network of so many hosts, numbered from 1. */
+    /** Creates a network of this many hosts, numbered from 1. */
     static FaultyNetwork of(int hosts) {
         IP.require();
         IPTABLES.require();
@@ -65,25 +64,24 @@ final class FaultyNetwork implements AutoCloseable {
             inside(name(host), "ip", "address", "add", address(host) + "/24", "dev", "eth0");
             inside(name(host), "ip", "link", "set", "eth0", "up");
             inside(name(host), "ip", "link", "set", "lo", "up");
-            // Tried where nothing depends on it yet, because some kernels have no random losses.
+            // Tried early, because some kernels do not support random packet loss.
             loses(host, 1);
         }
         heal();
     }
 
-    /** Where a host is. */
     String address(int host) {
         return "10.77.0." + host;
     }
 
-    /** The command that runs another one on a host. */
+    /** Wraps a command so that it runs on a host. */
     List<String> on(int host, List<String> command) {
         var whole = new ArrayList<>(List.of("ip", "netns", "exec", name(host)));
         whole.addAll(command);
         return whole;
     }
 
-    /** From now on each host loses so many of a hundred packets that come in. */
+    /** From now on each host drops this percentage of incoming packets. */
     void lose(int percent) {
         for (var host = 1; host <= hosts; host++) {
             loses(host, percent);
@@ -100,7 +98,7 @@ final class FaultyNetwork implements AutoCloseable {
         rule(host, "-p", "udp");
     }
 
-    /** Hosts up to this one hear nothing any more of those above, and the reverse. */
+    /** Partitions the network between the hosts up to this one and those above. */
     void partAfter(int last) {
         for (var low = 1; low <= last; low++) {
             for (var high = last + 1; high <= hosts; high++) {
@@ -111,8 +109,8 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     /**
-     * Takes a host from the network. A sender looks for it first, and keeps what is sent meanwhile
-     * in the buffer of the sender.
+     * Disconnects a host. Senders then keep trying to resolve its link address, and their packets
+     * stay in their send buffers meanwhile.
      */
     void unplug(int host) {
         inside(hub(), "ip", "link", "set", "port" + host, "down");
@@ -127,7 +125,7 @@ final class FaultyNetwork implements AutoCloseable {
         inside(hub(), "ip", "link", "set", "port" + host, "up");
     }
 
-    /** Nothing is lost any more. */
+    /** Ends all packet loss and partitions. */
     void heal() {
         for (var host = 1; host <= hosts; host++) {
             inside(name(host), "iptables", "-F", "INPUT");
@@ -181,7 +179,6 @@ final class FaultyNetwork implements AutoCloseable {
         }
     }
 
-    /** A command failed. */
     private static final class NotPermitted extends RuntimeException {
         NotPermitted(String message) {
             super(message);

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Networks that lose packets and fall apart. */
+/** Tests clusters under packet loss and partitions. */
 class FaultyNetworkTest {
 
     private static final int PORT = 7946;
@@ -107,7 +107,7 @@ class FaultyNetworkTest {
         return network;
     }
 
-    /** Two nodes in Java and two members in Go, one of each on both sides of the middle. */
+    /** Two Java nodes and two Go members, one of each in each half of the network. */
     private Peer[] mixed(FaultyNetwork network) {
         var seed = Map.of("GDD_MEM_SEED", network.address(1) + ":" + PORT);
         var join = new String[] {"-profile", "lan", "-join", network.address(1) + ":" + PORT};

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * What a process holds: it must be the same after a million calls as after a thousand.
+ * The resources that a process holds, which must not grow with the number of calls.
  *
- * @param heapBytes in use behind a collection of garbage
- * @param threads of the system, without those that the JDK runs virtual threads on: it takes more
- *     while a machine is busy, and keeps them for a while
- * @param files open ones, sockets too
+ * @param heapBytes in use after a garbage collection
+ * @param threads platform threads, except those that run virtual threads, of which the JDK starts
+ *     more on a busy machine and keeps them for a while
+ * @param files open file descriptors, including sockets
  */
 record Footprint(long heapBytes, long threads, long files) {
 
@@ -24,10 +24,10 @@ record Footprint(long heapBytes, long threads, long files) {
     private static final long THREADS_MORE_MAX = 4;
     private static final long FILES_MORE_MAX = 10;
 
-    /** That of this process. */
+    /** Measures this process. */
     static Footprint now() {
         var memory = ManagementFactory.getMemoryMXBean();
-        // The second time for what only the first one has let go.
+        // Twice, for objects that only the first collection makes unreachable.
         memory.gc();
         memory.gc();
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -45,7 +45,7 @@ record Footprint(long heapBytes, long threads, long files) {
                 .count();
     }
 
-    /** As {@link #line} tells it. */
+    /** Parses the output of {@link #line}. */
     static Footprint of(String line) {
         var fields = line.split("\t");
         return new Footprint(

@@ -18,18 +18,18 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Builds a program in Go of the sources in {@code src/test/go}, when any of them is new. What is
- * built of one set of sources with several libraries gets them from several folders.
+ * Builds a Go program from the sources in {@code src/test/go}, when any of them has changed. A
+ * program that is built against several libraries combines the sources of several folders.
  */
 final class GoBuild {
 
     private static final RequiredTool GO =
             new RequiredTool("go", "apt-get install golang-go, or https://go.dev/dl for 1.26");
 
-    /** Programs that run for seconds: without optimization their build costs a quarter less. */
+    /** The programs run for seconds only, and build a quarter faster without optimization. */
     private static final String UNOPTIMIZED = "-gcflags=all=-N -l";
 
-    /** What debuggers need is a third of what linking costs. */
+    /** Debug information takes a third of the link time. */
     private static final String STRIPPED = "-ldflags=-s -w";
 
     private static final Path SOURCES = Path.of("src/test/go").toAbsolutePath();
@@ -40,13 +40,13 @@ final class GoBuild {
     private final Map<Path, byte[]> sources = new TreeMap<>();
     private String main = ".";
 
-    /** A program without sources. */
+    /** Creates a build that has no sources yet. */
     GoBuild(String name) {
         this.folder = BUILDS.resolve(name);
         this.program = folder.resolve("program");
     }
 
-    /** Builds the program that a module among the sources requires, in place of the sources. */
+    /** Builds this published package, which the module requires, instead of the sources. */
     GoBuild published(String goPackage) {
         main = goPackage;
         return this;
@@ -59,7 +59,7 @@ final class GoBuild {
         return this;
     }
 
-    /** Adds all files of a folder. Those of a name that is known stand in for what was there. */
+    /** Adds all files of a folder; they replace earlier files of the same name. */
     GoBuild folder(String name) {
         return folder(name, UnaryOperator.identity());
     }
@@ -67,7 +67,7 @@ final class GoBuild {
     /**
      * Adds all files of a folder.
      *
-     * @param edit what becomes of the text of each
+     * @param edit transforms the text of each file
      */
     GoBuild folder(String name, UnaryOperator<String> edit) {
         var from = SOURCES.resolve(name);
@@ -98,7 +98,7 @@ final class GoBuild {
     Path program() {
         try {
             Files.createDirectories(folder);
-            // Test runs beside this one wait, so that nobody starts half a program.
+            // Parallel test runs wait, so that none starts a half-built program.
             try (var channel = FileChannel.open(folder.resolve("lock"), CREATE, WRITE)) {
                 channel.lock();
                 if (copySources() || !Files.exists(program)) {
@@ -111,7 +111,7 @@ final class GoBuild {
         }
     }
 
-    /** Whether any source is new, or gone. */
+    /** Copies the sources; returns whether any is new, changed or gone. */
     private boolean copySources() throws IOException {
         var changed = false;
         for (var source : sources.entrySet()) {

@@ -3,19 +3,16 @@ package io.doudou.interop;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * The gossip libraries in Go that Java nodes must live with; each is built once, when first asked
- * for.
- */
+/** The Go gossip libraries that Java nodes must work with; each is built at its first use. */
 enum GoLibrary {
-    /** The original as it is today. */
+    /** The current release of HashiCorp's memberlist. */
     CURRENT,
-    /** The original as of 2019: no labels, no source fields, the older MessagePack. */
+    /** memberlist as of 2019: no labels, no source fields, the older MessagePack. */
     OLD,
     /** The fork in go-doudou, with its addresses as text. */
     DOUDOU;
 
-    /** The flags for the settings that its users have. */
+    /** The flags that select this library's usual profile. */
     String[] profile() {
         return new String[] {"-profile", this == DOUDOU ? "doudou" : "lan"};
     }

@@ -6,19 +6,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The releases of go-micro that Java nodes must live with: programs in {@code src/test/go}, whose
- * first argument says which part they play. Each is built once, when first asked for.
+ * The go-micro releases that Java nodes must work with: programs in {@code src/test/go}, whose
+ * first argument selects their role. Each is built at its first use.
  */
 enum GoMicro {
     /** Release 5, as it is today. */
     MICRO5,
-    /** Release 1.18, the last one of its first kind. */
+    /** Release 1.18, the last of major version 1. */
     MICRO1;
 
     private static final String PATH_5 = "go-micro.dev/v5";
     private static final String PATH_1 = "github.com/micro/go-micro";
 
-    /** The command that plays a part: {@code serve -name greeter}. */
+    /** The command that runs a role: {@code serve -name greeter}. */
     List<String> command(String part, String... arguments) {
         var command = new ArrayList<>(List.of(program().toString(), part));
         command.addAll(Arrays.asList(arguments));

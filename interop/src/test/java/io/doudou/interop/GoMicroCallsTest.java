@@ -130,7 +130,7 @@ class GoMicroCallsTest {
         assertThat(scope.call(() -> GreeterNode.hello(client, "me"))).isEqualTo("Hello ann");
     }
 
-    /** On a busy machine the next call arrives before the server has done with the last one. */
+    /** On a busy machine the next call arrives before the server has finished the last one. */
     @ParameterizedTest
     @EnumSource
     void aGoMicroServiceRespondsToEachOfManyQuickCalls(GoMicro release) {

@@ -76,7 +76,7 @@ class GoMicroCommandTest {
         awaitFetched("\"result\":" + HELLO, "/mcp/call", "--data", call);
     }
 
-    /** Again and again, because on a busy machine somebody may not be found the first time. */
+    /** Retries, because on a busy machine the first look-up may miss a node. */
     private String awaitSaid(String wanted, String... command) {
         return await(wanted, micro(command));
     }
@@ -116,7 +116,7 @@ class GoMicroCommandTest {
                         .folder("micro")
                         .published("go-micro.dev/v5/cmd/micro")
                         .program();
-        // It keeps files at home.
+        // It writes files to its home directory.
         var home = "HOME=" + program.getParent();
         var command = new ArrayList<>(List.of("env", home, program.toString()));
         command.addAll(List.of(words));

@@ -99,7 +99,7 @@ class GoMicroProtobufTest {
                         new Speaker.Type("Person!", List.of(name, id), List.of("a", ""), "PROTO2"));
     }
 
-    /** Release 5 mixes up what it sends too quickly, so there is one message. */
+    /** Release 5 garbles messages that it sends in quick succession, so only one is sent. */
     @ParameterizedTest
     @CsvSource({"MICRO5, 1", "MICRO1, 10"})
     void aServiceOfGoMicroStreamsInProtobufToAJavaClient(GoMicro release, int count) {

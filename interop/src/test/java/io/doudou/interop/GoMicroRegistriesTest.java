@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class GoMicroRegistriesTest {
 
-    /** Each line that names it. */
+    /** Matches each line that mentions go-micro's gRPC client or server. */
     private static final String PAIR_OF_GRPC = "(?m)^.*\\bgrpc(client|server)\\b.*\\n";
 
     private final MicroCast cast = MicroCast.atAddresses();
@@ -97,8 +97,8 @@ class GoMicroRegistriesTest {
     }
 
     /**
-     * A program of release 5 without its gRPC pair: that one replaces an encoding of messages for
-     * the whole process, which the client of etcd needs.
+     * A program of release 5 without its gRPC client and server: they replace a codec for the whole
+     * process, which the etcd client needs.
      */
     private static GoBuild withEtcd() {
         return new GoBuild("micro5-etcd")

@@ -89,7 +89,7 @@ class GoMicroStreamsTest {
         caller.expect("error\t403\tgreeter\tI will not");
     }
 
-    /** Release 5 mixes up what it sends too quickly, so there is one message at a time. */
+    /** Release 5 garbles messages that it sends in quick succession, so they go one at a time. */
     @ParameterizedTest
     @EnumSource
     void aJavaClientChatsWithAServiceOfGoMicro(GoMicro release) {
@@ -103,7 +103,7 @@ class GoMicroStreamsTest {
             names.add("bye");
             assertThat(answers.next()).isNull();
         }
-        // A queue of its own: the thread of the first call may still wait at the other.
+        // A new queue: the thread of the first call may still be waiting on the old one.
         var more = new LinkedBlockingQueue<String>();
         try (var answers = client.items(chatting(saying(more)), TEXTS)) {
             more.add("no");
@@ -149,7 +149,7 @@ class GoMicroStreamsTest {
     private static Response await(Request request, CountDownLatch left) {
         try (var names = Input.of(request).items("names", TEXTS)) {
             while (names.next() != null) {
-                // Nothing is answered, so that the caller waits.
+                // Sends no response, so that the caller waits.
             }
             return Response.noContent();
         } finally {

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A Java program as its user would start it, whose settings say where services meet: {@code serve}
- * offers the greeter, {@code call} calls it for each line, which is a name, and reports {@code
- * answer GREETING} or {@code error WHY}. The line {@code footprint} is answered with what the
- * process holds, and {@code end} ends it in an orderly way, as the end of its input does.
+ * An ordinary Java program whose settings choose the registry: {@code serve} offers the greeter;
+ * {@code call} calls it with the name on each input line, and reports {@code answer GREETING} or
+ * {@code error WHY}. The line {@code footprint} prints the {@link Footprint}; {@code end}, or the
+ * end of the input, stops the program gracefully.
  */
 final class GreeterNode {
 
@@ -65,7 +65,7 @@ final class GreeterNode {
                                 .consuming(MediaType.ITEMS)
                                 .producing(MediaType.ITEMS)
                                 .procedure("Greeter.Chat", Passing.BODY))
-                // What the generator would have written.
+                // Stands in for generated code.
                 .documented(GreeterNode.class::getResourceAsStream);
     }
 
@@ -86,7 +86,7 @@ final class GreeterNode {
                 request, TEXTS, Source.of(numbers.map(each -> greeting("" + each)).toList()));
     }
 
-    /** Answers each name but {@code wait}, until one is {@code bye}, or {@code no}: a fault. */
+    /** Greets each name; ignores {@code wait}, ends at {@code bye}, and fails at {@code no}. */
     static Response chat(Request request) {
         var names = Input.of(request).items("names", TEXTS);
         Source<Map<String, String>> answers =

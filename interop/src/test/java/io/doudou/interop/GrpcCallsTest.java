@@ -41,7 +41,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Programs of grpc-go and of go-micro's gRPC pair call a Java service, and it calls theirs. */
+/** grpc-go programs, and go-micro's gRPC client and server, exchange calls with Java. */
 class GrpcCallsTest {
 
     private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
@@ -357,7 +357,7 @@ class GrpcCallsTest {
         var greeter = cast.grpc("serve");
         var client = clientOf(greeter);
         var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-        // The service says that the time is over when its clock is the first to say so.
+        // Either side may notice the deadline first; the service then responds with a fault.
         assertThatThrownBy(() -> scope.call(() -> hello(client, "wait")))
                 .isInstanceOfAny(Cancelled.class, Fault.class);
         greeter.expect("over");

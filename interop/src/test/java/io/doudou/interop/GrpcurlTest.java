@@ -35,7 +35,7 @@ class GrpcurlTest {
 
     private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
 
-    /** With one of each kind of what there is in shapes. */
+    /** Message descriptors with one example of every construct. */
     private static final ServiceShapes SHAPES =
             ServiceShapes.of("shop.greeting")
                     .constants("Mood", "FINE", "", "SAD")
@@ -109,7 +109,7 @@ class GrpcurlTest {
         return Response.of(200, "application/json", ((Body.Bytes) request.body()).content());
     }
 
-    /** What it prints; the word {@code @} stands for the address. */
+    /** Runs grpcurl and returns its output; the argument {@code @} stands for the address. */
     private String grpcurl(String... words) throws IOException, InterruptedException {
         var program =
                 new GoBuild("grpcurl")
@@ -167,7 +167,9 @@ class GrpcurlTest {
                 .contains("Symbol not found: shop.greeting.Nothing");
     }
 
-    /** As interfaces of one package do, whose files {@code protoc} takes together. */
+    /**
+     * Interfaces of one package share types like this; {@code protoc} reads their files together.
+     */
     @Test
     void whatTwoServicesShareIsDescribedOnceAndWhatTheyDoNotTwice() throws Exception {
         address = cast.serving(sharing("Users", "Find"), sharing("Orders", "Buyer"));
@@ -185,7 +187,7 @@ class GrpcurlTest {
                 .contains("\"since\": \"2026-11-22T10:15:30Z\"", "\"role\": \"CHIEF\"");
     }
 
-    /** A request of the service's own, around the person that both services have. */
+    /** A service with its own request type, which wraps the person that both services share. */
     private static Routes sharing(String service, String method) {
         var shapes =
                 ServiceShapes.of("shop")
@@ -207,7 +209,7 @@ class GrpcurlTest {
                 .shaped(() -> shapes);
     }
 
-    /** The person of a request. */
+    /** Responds with the person in the request. */
     private static Response within(Request request) {
         var json = new String(((Body.Bytes) request.body()).content(), StandardCharsets.UTF_8);
         var person = json.substring(json.indexOf(':') + 1, json.length() - 1);

@@ -39,13 +39,13 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Collectors;
 
 /**
- * A node in Java that understands and tells the same as the Go program beside it, on its own or in
- * the process of a test. Beside the settings of the cluster it reads {@code META}, and {@code
- * SERVICE} with {@code ROOT} for metadata of go-doudou.
+ * A Java node with the same commands and output as the Go peer, in its own process or that of a
+ * test. Besides the cluster settings it reads {@code META}, and {@code SERVICE} with {@code ROOT}
+ * for go-doudou's metadata.
  */
 final class JavaPeer {
 
-    /** Held, because the system forgets loggers that nobody holds. */
+    /** A strong reference, because the JDK garbage collects unreferenced loggers. */
     private static final Logger LOGGER = Logger.getLogger("io.doudou.gossip.Cluster");
 
     private final Map<String, String> settings;
@@ -100,8 +100,8 @@ final class JavaPeer {
         private HttpServer server;
 
         /**
-         * Reports what this node logs: nodes of other tests may have the same name, but not a
-         * thread of this one's group.
+         * Reports the log lines of this node. It filters by thread group, because nodes of other
+         * tests may have the same name.
          */
         private final class LogLines extends Handler {
             @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.time.Duration;
 
-/** Which tests run: every build those of seconds, and with {@code -Dsoak} those of minutes, too. */
+/** Selects tests: those that take seconds always run, longer ones only with {@code -Dsoak}. */
 final class Lane {
 
     private Lane() {}
@@ -13,7 +13,7 @@ final class Lane {
         return System.getProperty("soak") != null;
     }
 
-    /** Skips a test that takes minutes, unless asked for them. */
+    /** Skips a test that takes minutes, unless {@code -Dsoak} is set. */
     static void soakOnly() {
         assumeThat(isSoak()).as("takes minutes: run with -Dsoak").isTrue();
     }

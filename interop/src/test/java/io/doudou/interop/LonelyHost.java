@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A network namespace with nothing but a loopback interface over which packets to all go, so that
- * programs that multicast hear each other and nobody else does. Where namespaces are not permitted,
- * tests that ask for one are skipped. Closing takes it away again.
+ * A network namespace with only a loopback interface that supports multicast, so that its programs
+ * reach each other and no other host. Tests that need it are skipped where namespaces are not
+ * permitted. Closing removes it.
  */
 final class LonelyHost implements AutoCloseable {
 
@@ -25,7 +25,6 @@ final class LonelyHost implements AutoCloseable {
 
     private LonelyHost() {}
 
-    /** Makes it. */
     static LonelyHost open() {
         IP.require();
         var host = new LonelyHost();
@@ -36,7 +35,7 @@ final class LonelyHost implements AutoCloseable {
         return host;
     }
 
-    /** The command that runs another one there. */
+    /** Wraps a command so that it runs in this namespace. */
     List<String> on(List<String> command) {
         var whole = new ArrayList<>(List.of("ip", "netns", "exec", name));
         whole.addAll(command);
@@ -56,7 +55,7 @@ final class LonelyHost implements AutoCloseable {
         }
     }
 
-    /** What went wrong; empty when nothing did. */
+    /** Runs a command; returns the error, or empty on success. */
     private static String run(List<String> command) {
         try {
             var process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -7,18 +7,18 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Addresses of this machine that nobody else uses: each member gets a loopback address of its own,
- * so that all members of a cluster can have the same port, as protocol version 1 wants it.
+ * Hands out unused loopback addresses, one for each member, so that all members of a cluster can
+ * have the same port, as protocol version 1 requires.
  */
 final class Loopback {
 
-    /** Below the ports that the system gives to clients. */
+    /** Below the range of ephemeral ports. */
     private static final int PORT_MIN = 20_000;
 
     private static final int PORTS = 10_000;
     private static final AtomicInteger ADDRESSES = new AtomicInteger();
 
-    /** Clusters of tests that run side by side never look at the same port. */
+    /** Each cluster gets its own port, so that parallel tests do not collide. */
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 31 % PORTS));
 

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Three nodes of a service in processes of their own, found by gossip and called all the time:
- * whatever ends one of them, no call is lost (where the original lost thousands, go-doudou 12.9).
+ * Three nodes of a service in separate processes, found by gossip and called continuously: no call
+ * is lost, however one of them ends (go-doudou lost thousands).
  */
 class LostCallsTest {
 
     private static final int PER_SECOND = 200;
 
-    /** So few that none waits for a connection while no call ends. */
+    /** A rate so low that no call waits for a connection, even while none completes. */
     private static final int FEW_PER_SECOND = 20;
 
-    /** While all nodes are started anew, one after another. */
+    /** The call rate during a rolling restart. */
     private static final int ROLLING_PER_SECOND = Lane.isSoak() ? 500 : PER_SECOND;
 
     /** How long nodes are called before one ends, and at least thereafter. */
@@ -73,7 +73,7 @@ class LostCallsTest {
         }
     }
 
-    /** Its machine still accepts connections, and nothing is said on them. */
+    /** Its machine still accepts connections, but they get no response. */
     @Test
     void aNodeThatIsSuspendedLosesNoCallThatMayBeRepeated() {
         startThree();
@@ -89,7 +89,7 @@ class LostCallsTest {
         }
     }
 
-    /** The cluster gives it up after half of that time; callers do not. */
+    /** The cluster declares it dead after half of that time, but callers keep waiting. */
     @Test
     void theOnlyNodeLosesNoCallWhenItStandsStillForEightSeconds() {
         nodes.add(start(0));
@@ -105,7 +105,7 @@ class LostCallsTest {
         }
     }
 
-    /** Ten seconds after the cluster has given it up, as it may have been busy only. */
+    /** They end ten seconds after it was declared dead, because it may only have been busy. */
     @Test
     void callsToTheOnlyNodeEndSoonAfterItWasSuspended() {
         nodes.add(start(0));
@@ -158,7 +158,7 @@ class LostCallsTest {
     private Program start(int number) {
         var at = number == 0 ? seed : cast.address();
         var colon = at.lastIndexOf(':');
-        // A build in the background hands on that SIGINT is ignored.
+        // A build that runs in the background ignores SIGINT, and child processes inherit that.
         var command = new ArrayList<>(List.of("env", "--default-signal=INT"));
         command.addAll(Program.java(ServiceNode.class, "-Xmx128m"));
         command.addAll(

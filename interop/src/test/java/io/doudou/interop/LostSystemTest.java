@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The system in which services meet is killed while they are called, stays away while one of two
- * nodes is killed, and comes back having forgotten everything. Nodes are processes of their own.
+ * The registry server is killed while services are called, stays down while one of two nodes is
+ * killed, and restarts without its data. Nodes are separate processes.
  */
 class LostSystemTest {
 
@@ -32,7 +32,7 @@ class LostSystemTest {
     private static final int PER_SECOND = 100;
     private static final long RETRY_NANOS = 20_000_000;
 
-    /** Of one processor: more than a JVM takes that waits, less than one that does not. */
+    /** A share of one CPU: more than an idle JVM uses, less than a spinning one. */
     private static final double IDLE_SHARE_MAX = 0.05;
 
     private final List<Program> programs = new ArrayList<>();
@@ -82,7 +82,7 @@ class LostSystemTest {
         }
     }
 
-    /** No call that may be repeated, whatever happens meanwhile. */
+    /** Asserts that no idempotent call fails while the action runs. */
     private static void losesNothing(ServiceClient client, Consumer<SteadyCalls> happens) {
         try (var calls = new SteadyCalls(client, PER_SECOND)) {
             calls.go(PER_SECOND);
@@ -130,7 +130,7 @@ class LostSystemTest {
         return Settings.load(flags, Map.of(), Path.of("target"));
     }
 
-    /** As somebody sees it who knew nothing before. */
+    /** Waits until a newly opened registry lists at least this many nodes. */
     private void awaitNodes(SystemHost.Kind kind, int count) {
         try (var registry = kind.open(settings())) {
             eventually(() -> count(registry) >= count);

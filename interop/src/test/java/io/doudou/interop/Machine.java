@@ -10,14 +10,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Watches whether this machine serves everybody in time: a thread that wakes late was not served,
- * and the members of a cluster beside it probably were not either.
+ * Detects stalls of this machine: when a sleeping thread wakes late, the cluster members on the
+ * machine were probably delayed, too.
  */
 final class Machine implements AutoCloseable {
 
     private static final Duration PACE = Duration.ofMillis(20);
 
-    /** Less than a probe waits for its response, and more than a healthy machine ever lets wait. */
+    /** Less than a probe's timeout, and more than any delay on a healthy machine. */
     private static final Duration STALL = Duration.ofMillis(250);
 
     private final Queue<String> stalls = new ConcurrentLinkedQueue<>();
@@ -39,7 +39,7 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    /** When nobody was served, and for how long; in order. */
+    /** The time and length of each stall, in order. */
     List<String> stalls() {
         return List.copyOf(stalls);
     }

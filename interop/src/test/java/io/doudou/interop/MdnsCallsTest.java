@@ -68,7 +68,7 @@ class MdnsCallsTest {
         awaitAnswer(caller, "Greeter.Hello Ann", "answer\tHello Ann of Java");
     }
 
-    /** Again and again, because on a busy machine somebody may not be found the first time. */
+    /** Retries, because on a busy machine the first look-up may miss a node. */
     private static void awaitAnswer(Program caller, String command, String answer) {
         var until = System.nanoTime() + Program.PATIENCE.toNanos();
         while (true) {

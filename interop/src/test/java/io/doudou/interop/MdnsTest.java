@@ -13,7 +13,7 @@ import java.util.Map;
 /** Programs of go-micro and of ours on one network find each other by multicast DNS. */
 class MdnsTest {
 
-    /** What we promise for a node that crashed, and something for a machine that is busy. */
+    /** The documented time to remove a crashed node, plus a margin for a busy machine. */
     private static final Duration CRASH = Duration.ofSeconds(8 + 4);
 
     private static final Duration GOODBYE = Duration.ofSeconds(2);
@@ -110,7 +110,7 @@ class MdnsTest {
         java.tell("watch greeter");
         java.expect("seen\tgreeter-1=127.0.0.1:6060\tgreeter-2=127.0.0.1:6061");
 
-        // Which of the two was seen first is no sign that the other one is gone.
+        // Drops earlier snapshots, in which one node may be listed without the other.
         java.forget();
         killed.kill();
         java.expect("seen\tgreeter-1=127.0.0.1:6060", CRASH);
@@ -144,15 +144,15 @@ class MdnsTest {
         awaitNodes(other, "greeter", 3);
 
         var five = go(GoMicro.MICRO5, "lookup");
-        // Release 5 does not find release 1.18, which answers without the question.
+        // Release 5 does not find release 1.18, whose responses do not repeat the question.
         awaitNodes(five, "greeter", 2);
         var one = go(GoMicro.MICRO1, "lookup");
         awaitNodes(one, "greeter", 3);
     }
 
     /**
-     * Looks up again and again until there are so many nodes: programs in Go wait a tenth of a
-     * second for answers, which is not always enough when the machine is busy.
+     * Repeats the look-up until there are this many nodes: Go programs wait a tenth of a second for
+     * responses, which is not always enough on a busy machine.
      */
     private static void awaitNodes(Program program, String service, int count) {
         await(program, "lookup " + service, "nodes\t" + count + "(\t.*)?");

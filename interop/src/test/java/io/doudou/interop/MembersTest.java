@@ -8,10 +8,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 
-/** What members tell each other while they live, and how others hear of their end. */
+/** Tests messages between members, and how members learn that one has left or died. */
 class MembersTest {
 
-    /** In which an orderly goodbye must be known. */
+    /** The time within which a graceful leave must be known. */
     private static final Duration GOODBYE = Duration.ofSeconds(5);
 
     private final Cast cast = new Cast();
@@ -54,7 +54,7 @@ class MembersTest {
         go.tell("broadcast six");
         java.expect("message\tsix");
         if (library != GoLibrary.OLD) {
-            // That one asks for the address of the member's name before it sends a datagram.
+            // The old library resolves the member's name as a host before it sends a datagram.
             go.tell("datagram java four");
             java.expect("message\tfour");
         }
@@ -114,7 +114,7 @@ class MembersTest {
         Cast.awaitTogether(go, before);
         before.kill();
 
-        // At the old address, before anybody knew that it was dead.
+        // At the old address, before any member has noticed its death.
         var again = cast.javaProcessAt(address, "java", seed);
         Cast.awaitTogether(go, again);
         assertThat(go.program().told("leave\tjava")).isEmpty();

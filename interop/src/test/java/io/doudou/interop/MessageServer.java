@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What carries messages between services: how to start it, and how a program says so. */
+/** The message broker servers: how to start each, and the settings that select it. */
 enum MessageServer {
     REDIS("redis"),
     NATS("nats", "GDD_NATS_DELIVERY", "core"),

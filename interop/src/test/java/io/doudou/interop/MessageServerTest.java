@@ -26,9 +26,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Programs and each server that carries their messages: those that are too many for a small process
- * wait at the server; it ends while a program is subscribed, stays away for a while, and comes
- * back. That nothing is lost meanwhile is tested beside each broker.
+ * Tests programs against each broker server: a backlog too large for a small process waits at the
+ * server; the server stops while a program is subscribed, and comes back after a while. The tests
+ * of each broker module check that no message is lost meanwhile.
  */
 @ParameterizedClass
 @EnumSource
@@ -43,7 +43,7 @@ class MessageServerTest {
 
     private static final Duration WINDOW = Duration.ofSeconds(3);
 
-    /** Of one processor: more than a JVM takes that waits, less than one that does not. */
+    /** A share of one CPU: more than an idle JVM uses, less than a spinning one. */
     private static final double IDLE_SHARE_MAX = 0.1;
 
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
@@ -64,7 +64,7 @@ class MessageServerTest {
     @Test
     void aFloodOfLargeMessagesForSlowReceiversFitsIntoASmallHeap() {
         var slow = peer();
-        // NATS itself drops what its subscribers have no memory for.
+        // Core NATS drops the messages that its subscribers have no memory for.
         var kept = system == MessageServer.NATS ? 1 : FLOOD;
         slow.tell("hold flood " + SUBSCRIPTIONS + " " + SUBSCRIPTIONS * kept);
         slow.expect("subscribed\tflood");
@@ -116,7 +116,7 @@ class MessageServerTest {
         return peer;
     }
 
-    /** Again and again: while a server is on its way back, publishing may fail. */
+    /** Retries, because publishing may fail while the server restarts. */
     private static void publishUntilHeard(Program publisher, Program subscriber) {
         subscriber.forget();
         var until = System.nanoTime() + Program.PATIENCE.toNanos();
@@ -130,7 +130,7 @@ class MessageServerTest {
         }
     }
 
-    /** What a process does at the first moment, it need not do in the next window. */
+    /** Waits for an idle measuring window, because a process may be busy at first. */
     private static void awaitIdle(Program program) {
         var until = System.nanoTime() + Program.PATIENCE.toNanos();
         for (var share = share(program); share > IDLE_SHARE_MAX; share = share(program)) {

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The programs of one test with go-micro. Closing ends them all, the last one first; as an
- * extension of the test they end with it.
+ * The programs of one go-micro test. Closing ends them in reverse order; as a JUnit extension it
+ * closes after each test.
  */
 final class MicroCast implements AfterEachCallback, AutoCloseable {
 
@@ -34,13 +34,13 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
         host.ifPresent(running::push);
     }
 
-    /** Programs that meet at fixed addresses. */
+    /** Programs that call each other at fixed addresses. */
     static MicroCast atAddresses() {
         return new MicroCast(Optional.empty());
     }
 
     /**
-     * Programs that find each other by multicast DNS, and nobody else.
+     * Programs that find each other by multicast DNS, in an isolated network namespace.
      *
      * @throws org.opentest4j.TestAbortedException where that is not permitted
      */
@@ -48,12 +48,12 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
         return new MicroCast(Optional.of(LonelyHost.open()));
     }
 
-    /** A program of go-micro that plays a part. */
+    /** Starts a go-micro program in a role. */
     Program go(GoMicro release, String part, String... arguments) {
         return start(release + "-" + part, release.command(part, arguments));
     }
 
-    /** A program of grpc-go that plays a part. */
+    /** Starts a grpc-go program in a role. */
     Program grpc(String part, String... arguments) {
         var command =
                 new ArrayList<>(
@@ -71,14 +71,14 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
         return start(main.getSimpleName(), command);
     }
 
-    /** A program that plays a part, and ends with this. */
+    /** Starts a program, which ends when this is closed. */
     Program start(String name, List<String> command) {
         var program = Program.start(name, host.map(each -> each.on(command)).orElse(command));
         running.push(program);
         return program;
     }
 
-    /** An application in this process that was not started. */
+    /** Creates an application in this process, without starting it. */
     Application application(Map<String, String> environment) {
         var settings =
                 Settings.load(new String[0], environment, Path.of("target"))
@@ -89,14 +89,14 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
         return application;
     }
 
-    /** Serves in this process; host and port. */
+    /** Serves the routes in this process; returns host and port. */
     String serving(Routes... routes) {
         var application = application(Map.of());
         List.of(routes).forEach(application::serve);
         return URI.create(application.start().address()).getAuthority();
     }
 
-    /** What an application in this process calls the greeters of go-micro at these addresses by. */
+    /** A client in this process for the go-micro greeters at these addresses. */
     ServiceClient clientOf(String... addresses) {
         var all = Arrays.stream(addresses).map("mucp://"::concat).collect(Collectors.joining(","));
         return application(Map.of("GREETER", all)).client("greeter");
@@ -109,7 +109,7 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
         return go(release, "serve", all.toArray(String[]::new));
     }
 
-    /** Where a program says that it is ready: host and port. */
+    /** The host and port in the line with which a program reports that it is ready. */
     static String addressOf(Program program) {
         return program.expect("ready\t.*").split("\t")[1];
     }

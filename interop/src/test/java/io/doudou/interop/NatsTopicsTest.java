@@ -62,7 +62,7 @@ class NatsTopicsTest {
         }
     }
 
-    /** The queues of JetStream are other ones than those that NATS itself has. */
+    /** JetStream's queues are separate from the queue groups of core NATS. */
     @ParameterizedTest
     @EnumSource
     void aQueueOfJavaAndGoSharesWhatJavaPublishes(GoMicro release) {

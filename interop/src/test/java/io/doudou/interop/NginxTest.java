@@ -178,7 +178,7 @@ class NginxTest {
         assertThat(odd).as(Files.readString(folder.resolve("nginx.log"))).isEmpty();
     }
 
-    /** One request after another, which nobody repeats. */
+    /** Sends one request after another without retries, and records the failures. */
     private void order(CountDownLatch stopped, List<String> odd) {
         while (stopped.getCount() > 0) {
             try {

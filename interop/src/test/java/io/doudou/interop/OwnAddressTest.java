@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes tell others an address at which these reach them, whatever networks a machine has. */
+/** Nodes advertise an address that others can reach, whatever networks their machine has. */
 class OwnAddressTest {
 
     private static final String PORT = "GDD_MEM_PORT=7946";

@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The twin of {@code parcels.go}: what the generator makes of {@code parcels.proto} in the example
- * protofirst, and a service that keeps parcels in memory.
+ * The Java counterpart of {@code parcels.go}: the code that the generator writes for {@code
+ * parcels.proto} in the example protofirst, and a service that keeps parcels in memory.
  */
 final class Parcels {
 
@@ -128,12 +128,12 @@ final class Parcels {
         return Response.json(request, BAG, bag);
     }
 
-    /** What the generated class makes of a method that hears of tickets, by their numbers. */
+    /** The listeners that generated code would create for tickets; it gets their numbers. */
     static Listeners listeners(Listeners.Typed<Long> listener) {
         return Listeners.none().json("parcels.sent", TICKET, () -> SHAPES, listener);
     }
 
-    /** What the generated client would make of a call. */
+    /** The call that a generated client would create. */
     static <T> Call call(String method, JsonCodec<T> codec, T value) {
         return Call.of(method, "POST", "/" + method)
                 .procedure("Parcels." + method, Passing.BODY, () -> SHAPES)
@@ -164,7 +164,7 @@ final class Parcels {
     }
 
     /**
-     * One of a card and stamps.
+     * Either a card or stamps.
      *
      * @param card its number; empty: stamps
      */
@@ -234,7 +234,7 @@ final class Parcels {
                         .optional("payment")
                         .optional("sent");
 
-        /** With stamps on it. */
+        /** A parcel that is paid with stamps. */
         static Parcel stamped(int cents) {
             var stamps = Optional.of(new Payment("", cents));
             return new Parcel("", 0, "STATE_NEW", stamps, Optional.empty());
@@ -281,7 +281,7 @@ final class Parcels {
         }
     }
 
-    /** All of it must be there. */
+    /** All fields are required. */
     record Bag(List<String> parts, Map<String, Long> marks, int pictureBytes) {
 
         private static final JsonFields FIELDS =

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A member of a cluster, driven line by line: a Go process, a Java process, or a Java node in this
- * process. All of them understand and tell the same, which {@code src/test/go/peer.go} lists.
+ * A cluster member, driven line by line: a Go process, a Java process, or a Java node in this
+ * process. All have the same commands and output, listed in {@code src/test/go/peer.go}.
  */
 final class Peer implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class Peer implements AutoCloseable {
         return process(name, goCommand(library, name, at, options));
     }
 
-    /** Starts whatever process is a peer, and waits until it listens. */
+    /** Starts any peer process, and waits until it listens. */
     static Peer process(String name, List<String> command) {
         return new Peer(name, Program.start(name, command));
     }
@@ -92,7 +92,7 @@ final class Peer implements AutoCloseable {
         return name;
     }
 
-    /** Host and port that it tells others. */
+    /** Its advertised host and port. */
     String address() {
         return address;
     }
@@ -107,7 +107,7 @@ final class Peer implements AutoCloseable {
         program.expect("joined\t.*");
     }
 
-    /** Name and address of every member that it neither takes for dead nor for gone. */
+    /** Name and address of every member that it lists as alive or suspect. */
     Set<String> members() {
         var fields = program.ask("members", "members");
         return new TreeSet<>(fields.subList(1, fields.size()));
@@ -124,7 +124,7 @@ final class Peer implements AutoCloseable {
         awaitNames(List.of(wanted), Program.PATIENCE);
     }
 
-    /** Waits until it lists exactly these members; what it tells of changes wakes the waiting. */
+    /** Waits until it lists exactly these members, checking again at each reported change. */
     void awaitNames(Collection<String> wanted, Duration patience) {
         var until = System.nanoTime() + patience.toNanos();
         while (!names().equals(new TreeSet<>(wanted))) {
@@ -159,7 +159,7 @@ final class Peer implements AutoCloseable {
         program.tell(command);
     }
 
-    /** Says good-bye to the cluster; the process goes on. */
+    /** Leaves the cluster; the process keeps running. */
     void leave() {
         tell("leave");
         expect("left\t.*");

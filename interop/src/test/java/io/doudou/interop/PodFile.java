@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a Kubernetes file as {@code doudou svc push} writes it says of the pods of a service. */
+/** Reads the pod settings from a Kubernetes manifest that {@code doudou svc push} writes. */
 record PodFile(String text) {
 
     private static final Pattern SETTING = Pattern.compile("(?m)^  (\\w+): \"(.*)\"$");

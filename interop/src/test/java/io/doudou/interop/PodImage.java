@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /** The classes of these tests as an image, and how the pods of a Kubernetes file run it. */
 record PodImage(PodFile file, Path folder, String classPath) {
 
-    /** Where a pod finds the names of others. */
+    /** The file from which a pod resolves the names of others. */
     static final Path HOSTS = Path.of("/etc/hosts");
 
     private static final Path SCRIPT = Path.of("src/test/resources/pod.sh");
 
-    /** Copies what is on the class path, because users without rights may not read it there. */
+    /** Copies the class path, because an unprivileged user may not read the original. */
     static PodImage of(PodFile file) throws IOException {
         var folder = Path.of("target/pod").toAbsolutePath();
         Files.createDirectories(folder.resolve("root"));
@@ -46,7 +46,7 @@ record PodImage(PodFile file, Path folder, String classPath) {
         }
     }
 
-    /** The beginning of a command that runs the rest of it in a pod. */
+    /** The prefix that runs a command in a pod. */
     List<String> command(Path hosts) {
         return List.of(
                 "sh",

@@ -59,21 +59,21 @@ final class Program implements AutoCloseable {
     private final Writer commands;
     private final Thread reader;
 
-    /** What was told and not taken yet. Guarded by itself, which expectations wait on. */
+    /** Output lines not yet consumed. Guarded by itself, which expectations wait on. */
     private final List<String> lines = new ArrayList<>();
 
-    /** All that was told, with its time. Guarded by {@link #lines}. */
+    /** All output lines, with their times. Guarded by {@link #lines}. */
     private final List<String> story = new ArrayList<>();
 
-    /** Where its error output is; none when that is told, too. */
+    /** The file with its error output; empty when that is merged into the lines. */
     private final Optional<Path> log;
 
     /** Guarded by {@link #lines}. */
     private boolean ended;
 
-    /** What can be done about something that runs. */
+    /** The handle of a running process or thread. */
     private interface Running {
-        /** Ends it now, without a chance to say good-bye. */
+        /** Ends it at once, without a graceful shutdown. */
         void kill();
 
         boolean isAlive();
@@ -84,7 +84,7 @@ final class Program implements AutoCloseable {
         long pid();
     }
 
-    /** What a program is that runs in this process: commands in, lines out, until it returns. */
+    /** A program that runs in this process: it reads commands and writes lines until it returns. */
     interface Main {
         void run(BufferedReader commands, PrintStream lines);
     }
@@ -108,7 +108,7 @@ final class Program implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("lines of " + name).start(() -> read(lines));
     }
 
-    /** Starts a process; what it writes to its error output is in a file. */
+    /** Starts a process whose error output goes to a file. */
     static Program start(String name, List<String> command) {
         try {
             Files.createDirectories(LOGS);
@@ -120,7 +120,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** Starts a process; what it logs are lines to expect, too. */
+    /** Starts a process whose log lines can be expected, too. */
     static Program startLogging(String name, List<String> command) {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         return start(name, Optional.empty(), builder);
@@ -268,7 +268,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** Whether the first of them is the one that heard it. */
+    /** Waits until one of two programs prints the line; returns whether it was the first. */
     static boolean isToldBy(Program one, Program other, String line) {
         var until = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -284,7 +284,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** Waits for as long as this, in which no line that matches may come. */
+    /** Asserts that no matching line arrives during this time. */
     void expectNone(String pattern, Duration time) {
         var matches = Pattern.compile(pattern).asMatchPredicate();
         var until = System.nanoTime() + time.toNanos();
@@ -302,7 +302,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** The lines told and not taken so far that match. */
+    /** The matching lines that are not yet consumed. */
     List<String> told(String pattern) {
         var matches = Pattern.compile(pattern).asMatchPredicate();
         synchronized (lines) {
@@ -310,7 +310,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** The last that it told, each line with its time, and the end of what it logged. */
+    /** Its last output lines with their times, and the end of its log. */
     String story() {
         var logged = log.map(Program::end).orElse(List.of());
         synchronized (lines) {
@@ -331,7 +331,7 @@ final class Program implements AutoCloseable {
         return all.subList(Math.max(0, all.size() - STORY_LINES), all.size());
     }
 
-    /** Forgets what was told so far. */
+    /** Discards the lines that are not yet consumed. */
     void forget() {
         synchronized (lines) {
             lines.clear();
@@ -342,18 +342,18 @@ final class Program implements AutoCloseable {
         return running.pid();
     }
 
-    /** The time of processors that it has taken so far. */
+    /** The CPU time that it has used so far. */
     Duration cpu() {
         return ProcessHandle.of(pid()).orElseThrow().info().totalCpuDuration().orElseThrow();
     }
 
-    /** Ends a process as {@code kill -9} does: it gets no chance to say good-bye. */
+    /** Ends a process as {@code kill -9} does, without a graceful shutdown. */
     void kill() {
         running.kill();
         awaitEnd();
     }
 
-    /** Ends its commands, and waits until it has ended for that reason. */
+    /** Closes its input, and waits until it has ended. */
     void finish() {
         try {
             commands.close();

@@ -85,8 +85,7 @@ class PublishedProgramsTest {
                 members.expect("java +" + java.address() + " +alive.*");
             }
             java.leave();
-            // It wants to be told so in a message of its own, too, and takes all else for a
-            // failure.
+            // Serf expects a leave message of its own, too, and otherwise reports a failure.
             serf.expect(".*EventMemberFailed: java .*");
         }
     }

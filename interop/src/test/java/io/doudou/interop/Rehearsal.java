@@ -4,9 +4,7 @@ import io.doudou.app.Application;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 
-/**
- * Does once what most programs of these tests do: it serves, is found, is called, and publishes.
- */
+/** Does once what most programs of these tests do: it serves, looks up, calls and publishes. */
 final class Rehearsal {
 
     private Rehearsal() {}

@@ -8,7 +8,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 
-/** A node of a service as its user would start it: what the tests kill. */
+/** An ordinary node of a service, which tests kill. */
 final class ServiceNode {
 
     static final JsonCodec<String> TEXT = JsonCodec.of(JsonReader::string, JsonWriter::value);

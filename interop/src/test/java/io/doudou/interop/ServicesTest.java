@@ -82,7 +82,7 @@ class ServicesTest {
         assertThat(callOnceKnown(application)).isEqualTo("hello from go");
     }
 
-    /** go-doudou says what a node serves a moment after the node has joined. */
+    /** Retries, because go-doudou announces a node's service shortly after the node joins. */
     private static String callOnceKnown(Application application) throws IOException {
         var deadline = Instant.now().plus(PATIENCE);
         while (true) {

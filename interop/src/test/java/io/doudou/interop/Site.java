@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Machines that share networks and see nothing else: each is a network namespace, and each network
- * is a bridge in a further one. Where namespaces are not permitted, {@link Untested} ends the
- * tests. Closing takes all of it away.
+ * Simulated machines on isolated networks: each machine is a network namespace, and each network is
+ * a bridge in a further one. Where namespaces are not permitted, {@link Untested} ends the tests.
+ * Closing removes them all.
  */
 final class Site implements AutoCloseable {
 
     private static final RequiredTool IP = new RequiredTool("ip", "apt-get install iproute2");
     private static final AtomicInteger SITES = new AtomicInteger();
 
-    /** Starts soon in a pod, which sees no archive of classes outside of its image. */
+    /** JVM flags for a fast start, because a pod sees no class data archive outside its image. */
     private static final List<String> JAVA =
             List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -43,7 +43,7 @@ final class Site implements AutoCloseable {
     private final Path hosts;
     private int ends;
 
-    /** A place without machines. */
+    /** Creates a site without machines. */
     Site() {
         IP.require();
         try {
@@ -100,7 +100,7 @@ final class Site implements AutoCloseable {
             return this;
         }
 
-        /** Sends everything else through a network. */
+        /** Sets the default route. */
         Host through(String network, String gateway) {
             var family = gateway.contains(":") ? "-6" : "-4";
             run(
@@ -109,7 +109,7 @@ final class Site implements AutoCloseable {
             return this;
         }
 
-        /** Has the bridge that Docker makes on each machine, with a container or without. */
+        /** Adds the bridge that Docker creates on each machine, with or without a container. */
         Host docker(boolean hasContainer) {
             run("ip -n " + namespace + " link add docker0 type bridge");
             has("docker0", "172.17.0.1/16");
@@ -123,8 +123,8 @@ final class Site implements AutoCloseable {
         }
 
         /**
-         * Knows these names and no others, not even its own: lines as in {@code /etc/hosts}, which
-         * may change later.
+         * Resolves only these names, not even its own: lines as in {@code /etc/hosts}, which may
+         * change later.
          */
         Host knowing(String names) {
             try {
@@ -139,18 +139,18 @@ final class Site implements AutoCloseable {
             }
         }
 
-        /** Is a pod: its programs see and may do what an image and its Kubernetes file say. */
+        /** Makes it a pod, with the files and permissions of an image and its manifest. */
         Host running(PodImage image) {
             this.image = Optional.of(image);
             return this;
         }
 
-        /** Loses its connection to a network, without a word to anybody. */
+        /** Disconnects it from a network without notifying any peer. */
         void vanishFrom(String network) {
             run("ip -n " + namespace + " link set " + network + " down");
         }
 
-        /** Waits until a URL gives a response with a status of success, asked from here. */
+        /** Waits until a request to the URL from this machine succeeds. */
         void awaitHealthy(String url) {
             var curl =
                     "ip netns exec %s curl -sSf -o %s/body --max-time 2 --retry 60 --retry-delay 1"
@@ -201,7 +201,7 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** Waits until a program serves, which takes a JVM its time on a busy machine. */
+    /** Waits until a program serves, which can take a JVM long on a busy machine. */
     static Program ready(Program program) {
         program.expect("ready.*", Program.START_MAX);
         return program;
@@ -215,7 +215,7 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** What went wrong; empty when nothing did. */
+    /** Runs a command; returns the error, or empty on success. */
     private static String refusal(String command) {
         try {
             var process = new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();

@@ -31,18 +31,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Messages that come faster than they are taken wait where they come from: nothing on their way
- * grows, however many there are.
+ * Tests back-pressure: when the consumer is slow, messages wait at the producer, and no buffer on
+ * their way grows with their number.
  */
 @Isolated
 class SlowConsumerTest {
 
     private static final int MESSAGES = Lane.isSoak() ? 2_000_000 : 100_000;
 
-    /** Each is a post of its own, of which two million would take an hour. */
+    /** Each message is a separate POST, and two million would take an hour. */
     private static final int POSTS = Lane.isSoak() ? 200_000 : 5_000;
 
-    /** A consumer that pauses so often, for so long, is slower than its producer. */
+    /** The consumer pauses this often, which makes it slower than its producer. */
     private static final int PAUSE_EVERY = 1_000;
 
     private static final long PAUSE_NANOS = 2_000_000;
@@ -66,7 +66,7 @@ class SlowConsumerTest {
         return opened;
     }
 
-    /** Takes one, slowly; when a tenth of all was taken, notes what this process holds. */
+    /** Consumes one message slowly; after a tenth of them, records the footprint. */
     private void take(long number, long all) {
         assertThat(number).isEqualTo(taken.getAndIncrement());
         if (number % PAUSE_EVERY == 0) {

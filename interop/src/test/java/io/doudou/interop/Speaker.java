@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The twin of the speaker in {@code speak.go}: what the generator would have written for an
- * interface with the messages {@code google.protobuf.StringValue} and {@code Type}.
+ * The Java counterpart of the speaker in {@code speak.go}: the code that the generator would write
+ * for an interface with the messages {@code google.protobuf.StringValue} and {@code Type}.
  */
 final class Speaker {
 
     static final JsonCodec<String> TEXT = JsonCodec.of(JsonReader::string, JsonWriter::value);
     static final JsonCodec<Type> TYPE = JsonCodec.of(Type::read, Type::write);
 
-    /** Fields of the originals that nobody here asks about have numbers, too, or come behind. */
+    /** Unused fields are declared only to keep the field numbers; trailing ones are left out. */
     static final ServiceShapes SHAPES =
             ServiceShapes.of("interop")
                     .constants("Kind", "UNKNOWN", "DOUBLE", "FLOAT", "INT64", "UINT64", "INT32")
@@ -61,7 +61,7 @@ final class Speaker {
 
     private Speaker() {}
 
-    /** What the generated client would make of a call. */
+    /** The call that a generated client would create. */
     static <T> Call call(String method, JsonCodec<T> codec, T value) {
         return Call.of(method, "POST", "/" + method)
                 .procedure("Speaker." + method, Passing.BODY, () -> SHAPES)

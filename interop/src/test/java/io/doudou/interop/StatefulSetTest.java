@@ -16,19 +16,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The generated StatefulSet, run as Kubernetes runs it: a pod has a network of its own, an address
- * that is another one after each start, knows the names of the headless Service only, has no
- * rights, and cannot write into its image.
+ * Runs the generated StatefulSet as Kubernetes does: each pod has its own network and a new address
+ * after each start, resolves only the names of the headless Service, is unprivileged, and cannot
+ * write into its image.
  */
 class StatefulSetTest {
 
-    /** What {@code doudou svc push} writes for {@link ServiceNode}; a test of it keeps it so. */
+    /**
+     * The output of {@code doudou svc push} for {@link ServiceNode}; a CLI test keeps it current.
+     */
     private static final Path FILE = Path.of("../cli/src/test/resources/hellosvc_statefulset.yaml");
 
     private final Site site = new Site();
     private final List<Site.Host> hosts = new ArrayList<>();
 
-    /** What the headless Service resolves to, by the names of pods. */
+    /** The addresses behind the headless Service, by pod name. */
     private final Map<String, String> addresses = new TreeMap<>();
 
     private PodFile file;

@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Calls a service at a steady rate, whatever became of the calls before. Every tenth call must not
- * be repeated.
+ * Calls a service at a steady rate, regardless of the results of earlier calls. Every tenth call is
+ * not idempotent.
  */
 final class SteadyCalls implements AutoCloseable {
 
@@ -72,7 +72,7 @@ final class SteadyCalls implements AutoCloseable {
         }
     }
 
-    /** Lets so many more calls begin. */
+    /** Waits for the time in which this many more calls begin. */
     void go(int calls) {
         var end = System.nanoTime() + calls * everyNanos;
         until(end);
@@ -102,7 +102,7 @@ final class SteadyCalls implements AutoCloseable {
         return made.get();
     }
 
-    /** What repeatable calls failed with, and others that certainly did not run. */
+    /** The failures of idempotent calls, and of other calls that certainly did not run. */
     List<RuntimeException> failed() {
         return List.copyOf(failed);
     }

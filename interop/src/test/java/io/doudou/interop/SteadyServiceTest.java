@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.net.URI;
 import java.util.Map;
 
-/** Two processes that call each other for long must not hold more in the end than early on. */
+/** The resource use of two processes that call each other must not grow over time. */
 @Isolated
 class SteadyServiceTest {
 
     private static final int PER_SECOND = 1_000;
 
-    /** Until the compiler is through, and every buffer and connection is there. */
+    /** Enough for JIT compilation to finish, and for all buffers and connections to exist. */
     private static final int WARM_UP_CALLS = 5 * PER_SECOND;
 
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();

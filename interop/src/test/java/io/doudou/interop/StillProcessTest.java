@@ -14,7 +14,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-/** Processes that stand still, for seconds or minutes, and come back. */
+/** Processes that are suspended for seconds or minutes, and then resume. */
 class StillProcessTest {
 
     private static final String GONE = "leave\t.*";

@@ -20,8 +20,8 @@ import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
- * A real server of a system in which services meet, on free ports; it keeps nothing in files unless
- * it is told to, so that who kills it makes it forget.
+ * A real registry or broker server on free ports. Unless told otherwise it keeps no files, so
+ * killing it loses its data.
  */
 final class SystemHost implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class SystemHost implements AutoCloseable {
     private final int port;
     private Program server;
 
-    /** What it cannot do without; deleted when it is killed. */
+    /** A data folder that the server requires; deleted when it is killed. */
     private Optional<Path> data = Optional.empty();
 
     /** Which system, by the name of its registry. */
@@ -116,7 +116,7 @@ final class SystemHost implements AutoCloseable {
         return startScript("kafka", 1, "Kafka serves", folder);
     }
 
-    /** Starts a server by a script of this project, with so many more ports, anew at each start. */
+    /** Starts a server by a script in {@code dev}; its extra ports are new at each start. */
     private static SystemHost startScript(String name, int morePorts, String ready, Path folder) {
         var port = FreePort.find();
         var host =
@@ -242,7 +242,7 @@ final class SystemHost implements AutoCloseable {
         data.ifPresent(SystemHost::delete);
     }
 
-    /** Ends it as an operator does who restarts it. */
+    /** Stops it gracefully, as an operator does for a restart. */
     void stop() {
         End.TERMINATED.of(server);
     }

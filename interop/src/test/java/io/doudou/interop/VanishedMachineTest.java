@@ -29,7 +29,7 @@ class VanishedMachineTest {
         Site.ready(other);
         assertCalls(caller);
         caller.expect(".*two at .* joined");
-        // Connections to both stand after this.
+        // After this, connections to both nodes are open.
         assertCalls(caller);
 
         two.vanishFrom("lan");

@@ -6,10 +6,10 @@ import org.apache.curator.test.TestingServer;
 import java.io.File;
 import java.util.concurrent.CountDownLatch;
 
-/** A server of ZooKeeper that is alone, and only this machine reaches it. */
+/** A standalone ZooKeeper server that only this machine can reach. */
 final class ZooKeeperHost {
 
-    /** What it prints when it can be used. */
+    /** The line that it prints when it is ready. */
     static final String READY = "ZooKeeper serves";
 
     private ZooKeeperHost() {}
