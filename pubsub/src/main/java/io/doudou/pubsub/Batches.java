@@ -28,7 +28,8 @@ import java.util.concurrent.TimeUnit;
 final class Batches {
 
     /**
-     * The <a href="https://cloud.google.com/pubsub/quotas#resource_limits">limit</a> of a request.
+     * The <a href="https://cloud.google.com/pubsub/quotas#resource_limits">most messages</a> in a
+     * request.
      */
     private static final int MESSAGES_MAX = 1000;
 

@@ -19,7 +19,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Opens connections to Pub/Sub or to an emulator, which are made when first used. Immutable.
+ * Creates gRPC channels to Pub/Sub or to an emulator; a channel connects on first use. Immutable.
  *
  * @param security plain text for an emulator
  */
@@ -28,7 +28,6 @@ record Connections(String address, ChannelCredentials security, CredentialsProvi
     /** Twice the largest batch of messages that Pub/Sub sends. */
     private static final int RESPONSE_BYTES_MAX = 20 << 20;
 
-    /** The keep-alive interval, which detects dead connections. */
     private static final long KEEP_ALIVE_SECONDS = 60;
 
     /**

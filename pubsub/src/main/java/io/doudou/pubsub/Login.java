@@ -13,8 +13,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The project, and the credentials that are sent along with requests. Google's library would look
- * for them on the network when none are given, so this class does not let it.
+ * The project, and the credentials for requests. They are always explicit, because without them
+ * Google's library would search for credentials on the network.
  */
 record Login(String project, CredentialsProvider credentials) {
 

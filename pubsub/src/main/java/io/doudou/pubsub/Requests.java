@@ -155,7 +155,7 @@ final class Requests implements AutoCloseable {
                     createTopic(wanted.getTopic());
                     create(subscriptions.createSubscriptionCallable(), wanted, name);
                 }
-                // An operator may have created it for users without that right.
+                // An operator may have created it for a user who may not create subscriptions.
                 case PERMISSION_DENIED -> {
                     if (!exists(name)) {
                         throw refused;
@@ -248,7 +248,6 @@ final class Requests implements AutoCloseable {
         return causes(failure).anyMatch(SSLHandshakeException.class::isInstance);
     }
 
-    /** A failure, and its causes. */
     private static Stream<Throwable> causes(@Nullable Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
@@ -264,7 +263,7 @@ final class Requests implements AutoCloseable {
         }
     }
 
-    /** How long a caller waits. */
+    /** The configured timeout, shortened to the deadline of the current call. */
     Duration patience() {
         return CallScope.current().remaining(ticker, timeout);
     }
@@ -339,7 +338,7 @@ final class Requests implements AutoCloseable {
             this.code = code(cause);
         }
 
-        /** Whether a message is the reason, and others might be accepted. */
+        /** Whether an invalid message caused it, so that the rest of its batch may be accepted. */
         boolean isOfMessages() {
             return code == StatusCode.Code.INVALID_ARGUMENT;
         }
@@ -353,7 +352,7 @@ final class Requests implements AutoCloseable {
                 case UNAUTHENTICATED -> new Unreachable(text + unauthenticated(), cause);
                 case PERMISSION_DENIED ->
                         new Unreachable(text + "says that rights are missing: " + message(), cause);
-                case NOT_FOUND -> new Unreachable(text + "does not know this: " + message(), cause);
+                case NOT_FOUND -> new Unreachable(text + "does not find it: " + message(), cause);
                 default -> isUnsent() ? unreachable(text) : unknown(text);
             };
         }
@@ -368,11 +367,11 @@ final class Requests implements AutoCloseable {
         }
 
         private ServiceException unreachable(String text) {
-            return new Unreachable(text + "is away: " + message(), getCause());
+            return new Unreachable(text + "is unreachable: " + message(), getCause());
         }
 
         private ServiceException unknown(String text) {
-            return new Unknown(text + "may not have done this: " + message(), getCause());
+            return new Unknown(text + "may not have executed it: " + message(), getCause());
         }
 
         private boolean isUnsent() {

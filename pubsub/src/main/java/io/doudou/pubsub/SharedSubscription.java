@@ -334,7 +334,7 @@ final class SharedSubscription implements Subscription {
         end(end);
     }
 
-    /** Waits until a subscription that the receiver itself has closed has ended, too. */
+    /** Closes it and waits for its end, also when the receiver has already begun to close it. */
     void closeAndWait() {
         close();
         try {

@@ -51,7 +51,7 @@ class PubsubFaultsTest {
     /** Enough for several attempts. */
     private static final Duration AWAY = Duration.ofSeconds(1);
 
-    /** What many megabytes may take while other processes compute. */
+    /** Time for many megabytes on a busy machine. */
     private static final Duration AMPLE = Duration.ofMinutes(1);
 
     /** The shortest that Pub/Sub allows. */
@@ -106,7 +106,7 @@ class PubsubFaultsTest {
         }
     }
 
-    /** More than one request may have, of which Pub/Sub refuses some. */
+    /** More messages than fit into one request; Pub/Sub refuses three of them. */
     @Test
     void eachOfManyPublishersGetsTheResultOfItsOwnMessage() throws Exception {
         try (var server = PubsubServer.start();

@@ -96,7 +96,7 @@ class PubsubLoginTest {
         exchange.close();
     }
 
-    /** The file that Google gives out for a service account. */
+    /** Writes the JSON key file of a service account. */
     private Path account() throws Exception {
         var keys = KeyPairGenerator.getInstance("RSA");
         keys.initialize(2048);

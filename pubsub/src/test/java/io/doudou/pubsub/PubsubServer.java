@@ -46,7 +46,7 @@ final class PubsubServer implements AutoCloseable {
         return line;
     }
 
-    /** Cuts all connections and accepts no others, or serves again with what it has stored. */
+    /** Toggles an outage, which closes and refuses all connections but keeps the data. */
     void toggle() throws IOException {
         var input = process.outputWriter();
         input.newLine();

@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands in front of an emulator as Google's servers do: with TLS, and for those alone whose
- * requests have a token. It passes on all methods as they are.
+ * A proxy that makes an emulator behave like Google's servers: it uses TLS and requires a token. It
+ * forwards all methods unchanged.
  */
 final class TokenProxy extends HandlerRegistry implements AutoCloseable {
 
@@ -113,7 +113,7 @@ final class TokenProxy extends HandlerRegistry implements AutoCloseable {
         emulator.shutdownNow();
     }
 
-    /** Passes on what a client sends. */
+    /** Forwards the client's requests. */
     private static final class Requested extends ServerCall.Listener<byte[]> {
 
         private final ServerCall<byte[], byte[]> from;
@@ -141,7 +141,7 @@ final class TokenProxy extends HandlerRegistry implements AutoCloseable {
         }
     }
 
-    /** Passes on what the emulator sends. */
+    /** Forwards the emulator's responses. */
     private static final class Responses extends ClientCall.Listener<byte[]> {
 
         private final ServerCall<byte[], byte[]> from;
