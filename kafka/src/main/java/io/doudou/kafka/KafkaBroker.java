@@ -52,8 +52,8 @@ public final class KafkaBroker implements Broker {
     private static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
 
     /**
-     * How long the library blocks a publisher while it lacks the partitions of a topic, or memory.
-     * Its limit is the same for all calls, so a publisher tries again until its own deadline.
+     * The producer's {@code max.block.ms}: how long it waits for topic metadata or buffer memory.
+     * It cannot be set per call, so it is short, and publishers retry until their own deadline.
      */
     private static final Duration BLOCK = Duration.ofMillis(25);
 
@@ -254,7 +254,7 @@ public final class KafkaBroker implements Broker {
         return Duration.ofNanos(end - ticker.nanos());
     }
 
-    /** A timer for each message would cost more than the message, and the library has its own. */
+    /** Waits without a timeout if the producer's own comes first, because timers are expensive. */
     private static void await(Future<?> stored, Duration patience)
             throws InterruptedException, ExecutionException, TimeoutException {
         if (patience.plus(BLOCK).compareTo(PUBLISH_WAIT) >= 0) {
@@ -269,7 +269,7 @@ public final class KafkaBroker implements Broker {
         return switch (why) {
             case RecordTooLargeException large ->
                     new IllegalArgumentException(
-                            topic + ": Kafka takes no message of this size: " + large.getMessage(),
+                            topic + ": the message is too large for Kafka: " + large.getMessage(),
                             large);
             case AuthenticationException _, AuthorizationException _ -> topics.explained(why);
             default ->

@@ -57,7 +57,6 @@ final class LogSubscription implements Subscription {
     /** How often to check whether an operator has changed the topic. */
     private static final Duration FOLLOW = Duration.ofSeconds(1);
 
-    /** The poll timeout. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
     /** How long a rebalance waits for the message that is being delivered. */
@@ -121,7 +120,7 @@ final class LogSubscription implements Subscription {
         return terms.queue().map(name -> broker.topics().group(topic, name)).orElse("");
     }
 
-    /** Sets the start position to the next message. */
+    /** Sets the start position to the end of the topic; an existing group keeps its offsets. */
     void begin() {
         if (isOwn()) {
             positions.putAll(broker.topics().ends(topic));
@@ -185,7 +184,7 @@ final class LogSubscription implements Subscription {
                 backlog.add(read(from.poll(isBusy ? COMMIT : POLL)));
                 follow(from);
             } catch (WakeupException woken) {
-                // There is something else to do.
+                // Woken up to resume reading or to close.
             }
             commitIfDue(from);
             pauseOrResume(from);
@@ -440,7 +439,7 @@ final class LogSubscription implements Subscription {
             }
         }
 
-        /** Another member has them already. */
+        /** Commits nothing, because another member already owns these partitions. */
         @Override
         public void onPartitionsLost(Collection<TopicPartition> gone) {
             try {

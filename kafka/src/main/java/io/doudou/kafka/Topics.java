@@ -91,7 +91,7 @@ final class Topics implements AutoCloseable {
     }
 
     /**
-     * The name of a topic in Kafka. A name with <a
+     * The name of a topic in Kafka. A name that is too long or has <a
      * href="https://kafka.apache.org/documentation/#basic_ops_add_topic">illegal characters</a>
      * gets a hash.
      */

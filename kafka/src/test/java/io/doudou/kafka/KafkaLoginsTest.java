@@ -28,9 +28,8 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Logins whose passwords a real server keeps as <a
- * href="https://kafka.apache.org/documentation/#security_sasl_scram">salted hashes</a>, and its
- * certificate.
+ * Tests <a href="https://kafka.apache.org/documentation/#security_sasl_scram">SCRAM</a> logins and
+ * certificate verification on a real server.
  */
 @Timeout(180)
 class KafkaLoginsTest {
@@ -55,7 +54,7 @@ class KafkaLoginsTest {
         }
     }
 
-    /** The server has clients of this mechanism log in again every two seconds. */
+    /** The server makes clients of this mechanism log in again every two seconds. */
     @Test
     void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
         setPassword(ScramMechanism.SCRAM_SHA_256, "right");

@@ -42,7 +42,7 @@ final class KafkaServer implements AutoCloseable {
     private static final long READY_SECONDS = 300;
     private static final String CLUSTER = "AAAAAAAAAAAAAAAAAAAAAA";
 
-    /** Everybody may do everything at the first port; at the second, users log in. */
+    /** The first port needs no login and allows everything; the second requires a login. */
     private static final String CONFIGURATION =
             """
             process.roles=broker,controller
@@ -87,9 +87,9 @@ final class KafkaServer implements AutoCloseable {
     private Process process;
 
     /**
-     * Starts one.
+     * Starts a server.
      *
-     * @param megabytes of its disk; empty: that of this machine
+     * @param megabytes the size of its disk; empty: the disk of this machine
      */
     private KafkaServer(Optional<Integer> megabytes)
             throws IOException, InterruptedException, GeneralSecurityException {
@@ -120,7 +120,7 @@ final class KafkaServer implements AutoCloseable {
         return new KafkaServer(Optional.of(megabytes));
     }
 
-    /** The server of this JVM, which runs. */
+    /** The running server that the tests of this JVM share. */
     static KafkaServer shared() {
         return Shared.SERVER;
     }
@@ -239,7 +239,7 @@ final class KafkaServer implements AutoCloseable {
         }
     }
 
-    /** Has it hang until {@link #resume}, with its connections open. */
+    /** Suspends the process until {@link #resume}; its connections stay open. */
     void suspend() throws IOException, InterruptedException {
         signal("STOP");
         var status = Path.of("/proc", "" + process.pid(), "status");
@@ -254,7 +254,7 @@ final class KafkaServer implements AutoCloseable {
         new ProcessBuilder("kill", "-" + name, "" + process.pid()).inheritIO().start().waitFor();
     }
 
-    /** Deletes a topic and creates it again, so quickly that few clients see that it is away. */
+    /** Deletes a topic and recreates it so quickly that few clients notice. */
     void renewTopic(Settings settings, String topic) throws Exception {
         var name = settings.get(KafkaOptions.PREFIX) + topic;
         var again = new NewTopic(name, settings.get(KafkaOptions.PARTITIONS), (short) 1);

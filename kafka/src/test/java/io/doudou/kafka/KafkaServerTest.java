@@ -193,7 +193,7 @@ class KafkaServerTest {
         }
     }
 
-    /** Publishes messages to most partitions, as a process does that has just begun. */
+    /** Publishes messages to most partitions, like a process that has just started. */
     private Set<String> publishWithKeys(String prefix) {
         var texts = new HashSet<String>();
         try (var publisher = broker(settings)) {
@@ -206,7 +206,7 @@ class KafkaServerTest {
         return texts;
     }
 
-    /** As many messages as before the deletion, whose offsets are the same. */
+    /** Publishes as many messages as before the deletion, so that the offsets repeat. */
     @Test
     void noMessageOfARecreatedTopicIsLost() throws Exception {
         var alone = ConcurrentHashMap.<String>newKeySet();
