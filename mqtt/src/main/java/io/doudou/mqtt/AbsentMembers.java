@@ -76,7 +76,7 @@ final class AbsentMembers implements MqttConnection.Listener {
             awaitAll();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Cancelled("interrupted while members of queues connect again", stopped);
+            throw new Cancelled("interrupted while queue members were reconnecting", stopped);
         }
         if (isFirst()) {
             connection.startUnsubscribing(filters);
@@ -91,13 +91,13 @@ final class AbsentMembers implements MqttConnection.Listener {
             }
             var patience = CallScope.current().remaining(ticker, left);
             if (!patience.isPositive()) {
-                throw new Unreachable("MQTT is back, but members of queues connect again");
+                throw new Unreachable("MQTT is back, but queue members are still reconnecting");
             }
             TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
         }
     }
 
-    /** Whether the caller is the first one that waits no longer. */
+    /** Ends the wait for all publishers; true only for the first caller. */
     private synchronized boolean isFirst() {
         var wasWaiting = isWaiting;
         isWaiting = false;

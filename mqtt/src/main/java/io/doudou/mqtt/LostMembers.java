@@ -81,7 +81,7 @@ final class LostMembers implements AutoCloseable {
         next.clear();
     }
 
-    /** Reads a last will; an empty one says that the member is back. */
+    /** Handles a last will (an empty one: the member is back); false for any other message. */
     boolean isRead(String topic, MqttMessage message) {
         if (!topic.startsWith(queue.lost(""))) {
             return false;
@@ -167,7 +167,7 @@ final class LostMembers implements AutoCloseable {
                     return false;
                 }
                 if (next.topic.equals(endMark) && next.message.getPayload().length == 0) {
-                    LOG.log(Level.INFO, "{0}: {1} messages of a lost member", queue.topic(), count);
+                    LOG.log(Level.INFO, "{0}: {1} messages were requeued", queue.topic(), count);
                     return true;
                 }
                 if (isMessage(next.topic) && !isTaken(next.message)) {

@@ -44,10 +44,10 @@ final class MessageEncoding {
     /**
      * Checks a text against the rules for a <a
      * href="https://docs.oasis-open.org/mqtt/mqtt/v5.0/os/mqtt-v5.0-os.html">UTF-8 encoded
-     * string</a>. The library finds out only while it writes, and cuts the connection of all
+     * string</a>. The library checks only while it writes, and then closes the connection of all
      * publishers.
      *
-     * @param what it is, for the exception
+     * @param what names the text in the error message
      */
     static void requireText(String what, String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {

@@ -42,7 +42,7 @@ public final class MqttBroker implements Broker {
     /** Guarded by this: the last attempt to connect. */
     private CompletableFuture<Void> connecting = CompletableFuture.allOf();
 
-    /** Whether a message was published before. */
+    /** Whether the publishing connection has been open before. */
     private volatile boolean wasOpen;
 
     /**
@@ -85,12 +85,14 @@ public final class MqttBroker implements Broker {
         subscriptions.requireOpen(topic);
         if (topic.chars().anyMatch(c -> c == '+' || c == '#' || c == 0)) {
             throw new IllegalArgumentException(
-                    "a topic of MQTT has no + and no #, but is \"" + topic + "\"");
+                    "an MQTT topic must not contain +, # or NUL, but is \"" + topic + "\"");
         }
         MessageEncoding.requireText("the topic", topic);
     }
 
-    /** Sends a message of the broker itself; returns whether there is a subscriber. */
+    /**
+     * Publishes a control message, dead letter or returned message; true if it has a subscriber.
+     */
     boolean send(String topic, Message message) {
         return send(topic, message, CallScope.NONE);
     }

@@ -36,7 +36,7 @@ import javax.net.ssl.SSLException;
 final class MqttConnection implements AutoCloseable {
 
     /**
-     * Messages that wait for the server's acknowledgement. Mosquitto <a
+     * The most published messages that await their acknowledgement. Mosquitto <a
      * href="https://mosquitto.org/man/mosquitto-conf-5.html">allows 20</a> by default, see {@code
      * max_inflight_messages}.
      */
@@ -216,7 +216,7 @@ final class MqttConnection implements AutoCloseable {
         }
     }
 
-    /** Subscribes to filters, once more if it was done before. */
+    /** Subscribes to topic filters; repeating that is harmless. */
     void subscribe(List<String> filters) {
         var all = filters.stream().map(each -> new MqttSubscription(each, AT_LEAST_ONCE));
         var reply =
@@ -320,7 +320,9 @@ final class MqttConnection implements AutoCloseable {
         }
     }
 
-    /** The library counts a message as sent for a moment after its acknowledgement. */
+    /**
+     * Retries at the in-flight limit: the library frees a slot shortly after the acknowledgement.
+     */
     private IMqttToken send(String what, Request request, CallScope call) {
         var end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis(call));
         while (true) {

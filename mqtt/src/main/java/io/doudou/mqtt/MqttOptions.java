@@ -46,7 +46,7 @@ public final class MqttOptions {
             Option.duration("GDD_MQTT_SESSION", Duration.ofMinutes(5))
                     .within(Duration.ofSeconds(1), Duration.ofDays(30));
 
-    /** All of them, for the pages and warnings that list them. */
+    /** All options, for pages and warnings that list them. */
     public static final List<Option<?>> ALL =
             List.of(ADDRESS, USER, PASSWORD, TRUST, TIMEOUT, SESSION);
 

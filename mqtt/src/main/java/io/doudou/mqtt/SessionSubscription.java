@@ -82,7 +82,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     /** Whether the receiver itself has closed the subscription. */
     private volatile boolean isStopped;
 
-    /** Whether a message was not processed. */
+    /** Whether an unprocessed message remains in the session. */
     private volatile boolean isLeft;
 
     SessionSubscription(

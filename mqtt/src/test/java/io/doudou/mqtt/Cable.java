@@ -67,7 +67,7 @@ final class Cable implements AutoCloseable {
         open.clear();
     }
 
-    /** Cuts all for ever, as the end of a process does. */
+    /** Closes all connections and accepts no more, as when a process is killed. */
     void unplug() throws IOException {
         clients.close();
         cut();

@@ -102,18 +102,18 @@ final class MosquittoServer implements AutoCloseable {
         return port;
     }
 
-    /** What it has written since it was started. */
+    /** The server's output since its start. */
     String log() throws IOException {
         return Files.readString(folder.resolve("log"));
     }
 
-    /** Has it save its messages now, as it does after each {@code autosave_interval}. */
+    /** Makes the server save its messages now, as after each {@code autosave_interval}. */
     void save() throws IOException, InterruptedException {
         signal("USR1");
         eventually(() -> log().contains("Saving in-memory database"));
     }
 
-    /** Has it hang until {@link #resume}, with its connections open. */
+    /** Suspends the process until {@link #resume}; its connections stay open. */
     void suspend() throws IOException, InterruptedException {
         signal("STOP");
         var status = Path.of("/proc", "" + process.pid(), "status");

@@ -36,7 +36,7 @@ class MqttBrokerContractTest extends BrokerContract {
         return open();
     }
 
-    /** The server keeps what a slow subscriber has not taken, and nothing for absent ones. */
+    /** The server buffers for slow subscribers, and stores nothing for absent ones. */
     @Override
     protected boolean keeps(Promise promise) {
         return false;

@@ -129,7 +129,7 @@ class MqttFaultsTest {
         }
     }
 
-    /** The file of the server in which the user shop has this password. */
+    /** Writes a password file in which the user shop has this password. */
     private Path logins(String password) throws Exception {
         var logins = folder.resolve("logins");
         var tool = new RequiredTool("mosquitto_passwd", "apt-get install mosquitto").require();
@@ -177,7 +177,7 @@ class MqttFaultsTest {
         }
     }
 
-    /** Accepts a connection, and gives the first message on it a reason. */
+    /** Accepts a connection, and acknowledges its first message with this reason code. */
     private static void refuse(ServerSocket server, byte reason) {
         try (var client = server.accept()) {
             var in = new DataInputStream(client.getInputStream());

@@ -144,7 +144,7 @@ class MqttLossTest {
         }
     }
 
-    /** More publishers than may have a message on its way, and one that has to connect. */
+    /** More publishers than the in-flight limit allows, and one that must still connect. */
     @Test
     void publishersDoNotWaitPastTheirDeadlinesForAServerThatHangs() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true");

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 @Timeout(120)
 class MqttMemoryTest {
 
-    /** Room for a few of the messages. */
+    /** Enough memory for a few of the messages. */
     private static final MessageBudget SMALL = new MessageBudget(10);
 
     private static final List<String> ALL =
@@ -38,7 +38,7 @@ class MqttMemoryTest {
 
     private final CountDownLatch isTaking = new CountDownLatch(1);
 
-    /** Each once, in the order in which they came. */
+    /** The distinct messages, in order of arrival. */
     private final Set<String> taken = synchronizedSet(new LinkedHashSet<>());
 
     private final Set<String> shared = synchronizedSet(new LinkedHashSet<>());
