@@ -24,7 +24,6 @@ final class BidiStreams implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(BidiStreams.class.getName());
 
-    /** The interval of heartbeats. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(3);
 
     /** How long the other side may be silent; long enough for a busy machine. */

@@ -131,7 +131,7 @@ final class NatsArrivals implements Transport.Arrivals {
                 return;
             }
         }
-        respond(request, Message.of(""), Map.of(NatsTransport.REFUSED, "too many run already"));
+        respond(request, Message.of(""), Map.of(NatsTransport.REFUSED, "too many calls at once"));
     }
 
     private void open(io.nats.client.Message request, String caller) {
@@ -206,9 +206,7 @@ final class NatsArrivals implements Transport.Arrivals {
         }
     }
 
-    /**
-     * A response in the format of the request: go-micro reads only its own, with its error header.
-     */
+    /** Encodes a response in the request's format, because go-micro reads only its own. */
     private static NatsMessage reply(
             io.nats.client.Message request, Message response, Map<String, String> ours) {
         var to = request.getReplyTo();

@@ -73,7 +73,8 @@ public final class NatsBroker implements Broker {
     /**
      * {@inheritDoc}
      *
-     * @throws io.doudou.fault.Unreachable when the servers are unreachable or refuse
+     * @throws io.doudou.fault.Unreachable when the servers refuse; with core NATS also while they
+     *     are unreachable, whereas JetStream subscribes when they are back
      */
     @Override
     public Subscription subscribe(String topic, Receiver receiver, Terms terms) {

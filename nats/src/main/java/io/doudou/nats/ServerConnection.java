@@ -491,7 +491,7 @@ final class ServerConnection implements AutoCloseable {
     /**
      * Sends a request and waits for the response.
      *
-     * @throws Unreachable when the subject has no subscriber
+     * @throws Unreachable when there is no connection, or the subject has no subscriber
      * @throws Unknown when the request may have been processed
      * @throws Cancelled when the thread is interrupted
      * @throws IllegalArgumentException when the request is larger than the server allows
@@ -525,7 +525,7 @@ final class ServerConnection implements AutoCloseable {
 
     private static RuntimeException failure(String subject, @Nullable Throwable cause) {
         if (cause instanceof JetStreamStatusException) {
-            return new Unreachable("nobody listens at " + subject);
+            return new Unreachable("nothing listens at " + subject);
         }
         return new Unknown(subject + ": the request failed", cause);
     }

@@ -39,7 +39,7 @@ final class SubjectSubscription {
      */
     record Terms(List<String> subjects, Optional<String> queue, long waitingMax, long bytesMax) {
 
-        /** A sixteenth of the heap: a thousand messages may take a gigabyte. */
+        /** A sixteenth of the heap, because a limit on the count alone could allow gigabytes. */
         private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
         Terms(List<String> subjects, Optional<String> queue, long waitingMax) {

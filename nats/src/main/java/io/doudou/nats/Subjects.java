@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HexFormat;
 
 /**
- * Converts topics to NATS subjects. A topic that is a valid subject stays unchanged, so that other
- * programs find it; characters that are special to NATS are percent-encoded.
+ * Converts topics to NATS subjects. Ordinary topics stay unchanged, so that other programs find
+ * them; {@code %}, non-ASCII characters and those that are special to NATS are percent-encoded.
  */
 final class Subjects {
 

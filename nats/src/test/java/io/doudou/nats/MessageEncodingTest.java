@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
-/** How messages look to NATS and to programs of go-micro. */
+/** Tests the wire format of messages, for NATS and for go-micro programs. */
 class MessageEncodingTest {
 
     @Test

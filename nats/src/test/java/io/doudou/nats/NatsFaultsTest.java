@@ -82,7 +82,7 @@ class NatsFaultsTest {
         }
     }
 
-    /** Hands over each message until the broker has taken it. */
+    /** Publishes each message until the broker has stored it. */
     private static void publish(Broker broker, int count, Set<String> taken, CountDownLatch half) {
         for (int i = 0; i < count; ) {
             try {

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 @Timeout(120)
 class NatsMemoryTest {
 
-    /** Together more than is asked for at a time. */
+    /** Several of these exceed the byte limit of a pull request. */
     private static final byte[] LARGE = new byte[Message.BODY_BYTES_MAX / 4];
 
     private static final List<String> ALL =

@@ -135,7 +135,7 @@ class NatsRefusalsTest {
                 .hasMessageContainingAll("GDD_NATS_TRUST", file);
     }
 
-    /** One whose certificate is trusted, and is that of these names. */
+    /** Starts a TLS server with a trusted certificate for these names. */
     private Settings encrypted(String names) throws Exception {
         var certificate = Certificate.make(folder, names);
         server =
@@ -156,7 +156,7 @@ class NatsRefusalsTest {
         }
     }
 
-    /** Who asks at once may hear that it is not connected yet; the reason comes a moment later. */
+    /** Retries, because an early attempt fails with "not connected yet" instead of the reason. */
     private static Unreachable refuses(Settings settings, String reason) {
         var impatient = settings.with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(500));
         var end = Ticker.system().nanos() + PATIENCE.toNanos();

@@ -114,7 +114,7 @@ class NatsRegistryServerTest {
         var connection = Nats.connect(server.url());
         try (var registry = open(settings);
                 var watch = registry.watch("users")) {
-            // Listens from here on.
+            // After this look-up the registry is subscribed.
             assertThat(registry.lookup("users")).isEmpty();
             seen(watch, 0);
             connection.publish(NatsRegistry.WATCH, ServiceJson.write(ServiceJson.CREATE, USERS));

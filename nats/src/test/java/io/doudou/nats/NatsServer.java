@@ -40,7 +40,7 @@ final class NatsServer implements AutoCloseable {
         return server;
     }
 
-    /** Starts one that keeps nothing. */
+    /** Starts a server without JetStream. */
     static NatsServer startWithoutStreams() {
         return start("");
     }
@@ -56,7 +56,7 @@ final class NatsServer implements AutoCloseable {
         return server;
     }
 
-    /** One that has its port, and does not run yet. */
+    /** A server that has its port and is not started yet. */
     static NatsServer prepare() {
         return prepare("jetstream { store_dir: \"%s\" }");
     }
@@ -74,7 +74,7 @@ final class NatsServer implements AutoCloseable {
         }
     }
 
-    /** Begins with these lines the next time. */
+    /** Sets the configuration for the next start. */
     void configure(String lines) throws IOException {
         var payload = lines.contains("max_payload") ? "" : "max_payload: 2MB";
         var all =
@@ -87,12 +87,12 @@ final class NatsServer implements AutoCloseable {
         Files.writeString(configuration, all);
     }
 
-    /** What it has logged since it began. */
+    /** The server's log since its start. */
     String log() {
         return process.log();
     }
 
-    /** Takes its files away while it does not run, as where a pod has no volume. */
+    /** Deletes the files of the stopped server, as in a pod without a volume. */
     void forget() {
         process.delete("jetstream");
     }
@@ -119,7 +119,7 @@ final class NatsServer implements AutoCloseable {
         return "nats://127.0.0.1:" + port;
     }
 
-    /** Takes away every stream that tests before have left. */
+    /** Deletes all streams of earlier tests. */
     void forgetAll() throws Exception {
         var connection = Nats.connect(url());
         var management = connection.jetStreamManagement();
@@ -129,7 +129,7 @@ final class NatsServer implements AutoCloseable {
         connection.close();
     }
 
-    /** Sends a signal by its name: {@code STOP} has it answer nothing until {@code CONT}. */
+    /** Sends a signal by its name: {@code STOP} suspends the server until {@code CONT}. */
     void signal(String name) throws IOException, InterruptedException {
         process.signal(name);
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** How topics look as subjects, streams and consumers. */
+/** Tests how topics map to names of subjects, streams and consumers. */
 class SubjectsTest {
 
     @Test
