@@ -203,7 +203,7 @@ final class CallListener implements Transport.Arrivals {
                 return;
             }
         }
-        respond(properties, TransportMessages.REFUSED, "too many run already");
+        respond(properties, TransportMessages.REFUSED, "too many calls at once");
     }
 
     private static Duration limit(BasicProperties properties) {

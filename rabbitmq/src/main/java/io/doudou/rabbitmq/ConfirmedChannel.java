@@ -20,7 +20,7 @@ final class ConfirmedChannel {
             new ConcurrentSkipListMap<>();
 
     /**
-     * Begins to count messages.
+     * Turns on publisher confirms for a channel.
      *
      * @param refused gets messages that a queue did not accept
      * @param whenChanged runs after each confirmation, and when the channel is closed

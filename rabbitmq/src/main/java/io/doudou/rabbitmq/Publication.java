@@ -17,7 +17,7 @@ final class Publication {
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable RuntimeException failure;
 
-    /** Whether the server may have it. Guarded by the publishing side. */
+    /** Whether the server may have it. Guarded by the lock of {@link Publishing}. */
     boolean isSent;
 
     Publication(String routingKey, BasicProperties properties, byte[] body) {

@@ -223,7 +223,7 @@ final class Publishing implements AutoCloseable {
     private void settle() throws InterruptedException {
         if (isDoubtful && ticker.nanos() - brokenNanos >= RESTART_MIN.toNanos()) {
             synchronized (this) {
-                reason = "it was away, and subscribers create their queues again if they are lost";
+                reason = "waiting for subscribers to recreate their queues after an outage";
             }
             ticker.sleep(SETTLING);
         }

@@ -44,8 +44,8 @@ final class QueueSubscription implements Subscription {
     private static final int BATCH = 64;
 
     /**
-     * The longest time until a processed message is acknowledged. The server writes each
-     * acknowledgement to its disk, which messages would wait for.
+     * How long acknowledgements are collected while no receiver runs. The server writes each one to
+     * disk, which would delay messages.
      */
     private static final Duration ACKNOWLEDGE = Duration.ofMillis(100);
 

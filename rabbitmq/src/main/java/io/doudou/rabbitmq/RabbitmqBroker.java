@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A broker on RabbitMQ, in the form of go-micro's plugin: all topics are routing keys of one
- * exchange. Each queue, and each subscription without one, is a replicated queue of the server,
- * which keeps messages until they are acknowledged. Thread-safe.
+ * A broker on RabbitMQ, compatible with go-micro's plugin: all topics are routing keys of one
+ * exchange. Each queue, and each subscription without one, is a quorum queue on the server, which
+ * keeps messages until they are acknowledged. Thread-safe.
  *
  * <p>Publishers and subscribers have connections of their own, because a server that is short of
  * memory or disk <a href="https://www.rabbitmq.com/docs/alarms">stops reading</a> from those that

@@ -10,9 +10,9 @@ public final class RabbitmqOptions {
 
     /**
      * The servers of one cluster: {@code amqp://user:password@host:port/vhost}, of which only the
-     * host is needed; several, separated by commas, are tried one after another. {@code amqps://}
-     * encrypts. Unless set, the address in {@code GDD_BROKER_ADDRESS} or {@code
-     * GDD_TRANSPORT_ADDRESS}.
+     * host is needed; {@code amqps://} uses TLS. Several, separated by commas, are tried in turn,
+     * all with the scheme, login and vhost of the first. Unless set, the address in {@code
+     * GDD_BROKER_ADDRESS} or {@code GDD_TRANSPORT_ADDRESS}.
      */
     public static final Option<String> ADDRESS =
             Option.text("GDD_RABBITMQ_ADDRESS", "amqp://127.0.0.1:5672")

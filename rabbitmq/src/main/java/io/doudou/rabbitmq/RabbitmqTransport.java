@@ -127,8 +127,8 @@ public final class RabbitmqTransport implements Transport {
     /**
      * {@inheritDoc}
      *
-     * <p>The header tells a server of go-micro that no more calls follow with the same id; it would
-     * wait for them for a minute.
+     * <p>Adds the header {@code Connection: close}, without which a go-micro server would wait a
+     * minute for more calls with the same id.
      */
     @Override
     public Message call(String address, Message request, Duration limit) {
@@ -264,7 +264,7 @@ public final class RabbitmqTransport implements Transport {
             var call = waiting.get(String.valueOf(properties.getCorrelationId()));
             if (call != null && isRequest(properties)) {
                 call.response.completeExceptionally(
-                        new Unreachable("nobody listens at " + call.address));
+                        new Unreachable("nothing listens at " + call.address));
             }
         }
 

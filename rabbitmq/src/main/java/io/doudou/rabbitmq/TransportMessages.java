@@ -106,7 +106,7 @@ final class TransportMessages {
             case "left" -> new Said.Left();
             case "failed" -> new Said.Failed(Message.of(body).text());
             case "alive" -> new Said.Alive();
-            default -> throw new IllegalArgumentException("\"" + type + "\" is no frame");
+            default -> throw new IllegalArgumentException("\"" + type + "\" is not a frame");
         };
     }
 }

@@ -64,7 +64,7 @@ class RabbitmqAwayTest {
             some.await();
             server.kill();
             eventually(() -> isHindered(broker));
-            // Nobody has begun while the server was away; this one begins with it.
+            // A subscription made during the outage starts when the server is back.
             var late = ConcurrentHashMap.<String>newKeySet();
             broker.subscribe("orders", each -> late.add(each.message().text()), Terms.alone());
             server.begin();
@@ -221,7 +221,7 @@ class RabbitmqAwayTest {
         }
     }
 
-    /** Something that happens to a server. */
+    /** A failure of the server. */
     private interface Disaster {
         void happen() throws Exception;
     }

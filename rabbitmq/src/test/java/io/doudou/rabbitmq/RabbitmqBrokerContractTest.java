@@ -8,8 +8,8 @@ import io.doudou.time.Ticker;
 import java.util.Random;
 
 /**
- * The broker contract, with a real server. It stores messages in place of the publisher, who is
- * refused only when a queue is full.
+ * The broker contract, with a real server. Publishers never wait for subscribers, and fail only
+ * when a queue is full.
  */
 class RabbitmqBrokerContractTest extends BrokerContract {
 

@@ -58,7 +58,7 @@ class RabbitmqRefusalsTest {
         }
     }
 
-    /** Such a user has calls, but not those of go-micro's programs. */
+    /** Such a node can be called by Java programs, but not by go-micro programs. */
     @Test
     void aNodeTakesCallsWithoutRightsToTheExchange() {
         var porter = as("porter", settings);

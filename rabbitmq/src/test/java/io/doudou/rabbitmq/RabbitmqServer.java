@@ -37,7 +37,7 @@ final class RabbitmqServer {
 
     private static final long READY_SECONDS = 300;
 
-    /** Who may log in, and what each may do. */
+    /** The users and their permissions. */
     private static final String DEFINITIONS =
             """
             {"vhosts": [{"name": "/"}],
@@ -93,7 +93,7 @@ final class RabbitmqServer {
     }
 
     /**
-     * The server of this JVM, which runs.
+     * The running server that the tests of this JVM share.
      *
      * @throws org.opentest4j.TestAbortedException when the program is missing
      */
@@ -210,7 +210,7 @@ final class RabbitmqServer {
         process.onExit().join();
     }
 
-    /** Ends it, with the loss of all it has stored, as without a volume. */
+    /** Kills the server and deletes its data, as in a pod without a volume. */
     void lose() {
         kill();
         delete(folder.resolve("data"));
