@@ -232,7 +232,7 @@ public final class Gosd implements AutoCloseable {
         }
     }
 
-    /** Reports a failed call. After three in a row this URL is not chosen for 30 seconds. */
+    /** Reports a failed call. After three in a row, other URLs are preferred for 30 seconds. */
     public void failed(String url) {
         quarantine.failed(url);
     }

@@ -35,9 +35,9 @@ public final class GosdOptions {
     public static final Option<Boolean> AS_IN_GO = Option.flag("GDD_GOSD_AS_IN_GO", false);
 
     /**
-     * Removes entries without a TTL (those of Go programs) after their URL was unreachable for this
-     * long; {@code 0s}: never. A short time may remove programs that are only briefly unreachable.
-     * Has no effect on a {@code strict} list.
+     * Removes entries of other processes after their URL was unreachable for this long; {@code 0s}:
+     * never. Meant for Go programs, whose entries have no TTL. A short time may remove programs
+     * that are only briefly unreachable. Has no effect on a {@code strict} list.
      */
     public static final Option<Duration> REMOVE_AFTER =
             Option.duration("GDD_GOSD_REMOVE_AFTER", Duration.ZERO)

@@ -104,7 +104,7 @@ final class Prober {
         }
     }
 
-    /** Empty for a URL without host and port, as client-only programs register. */
+    /** Empty for a URL that lacks a host or a port, such as that of a client-only program. */
     private static Optional<InetSocketAddress> place(String url) {
         try {
             var uri = new URI(url);

@@ -52,7 +52,7 @@ final class RedisSubscription implements Subscription {
     /** How long the server waits for a message before it sends an empty response. */
     private static final Duration WAIT = Duration.ofSeconds(1);
 
-    /** The longest time until a processed message is acknowledged. */
+    /** Within a batch, processed messages are acknowledged at most this often. */
     private static final Duration ACKNOWLEDGE = Duration.ofMillis(100);
 
     /** How often to look for messages that other members have left. */
@@ -357,7 +357,7 @@ final class RedisSubscription implements Subscription {
         } catch (ServiceException | Refusal | IllegalStateException away) {
             LOG.log(
                     Level.INFO,
-                    "a subscription of {0} could not leave its group, which ends later: {1}",
+                    "a subscription of {0} could not leave its group, and is removed later: {1}",
                     topic,
                     away.getMessage());
         }

@@ -25,7 +25,7 @@ final class SubscriptionUpkeep {
     /** The number of heartbeats within the takeover time. */
     private static final int PER_TAKEOVER = 3;
 
-    /** A subscription that was absent for this long is considered gone. */
+    /** The least absence after which a subscription counts as gone. */
     private static final Duration ABSENCE_MIN = Duration.ofMinutes(1);
 
     private final Collection<RedisSubscription> subscriptions;

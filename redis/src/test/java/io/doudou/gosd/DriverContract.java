@@ -18,7 +18,7 @@ abstract class DriverContract {
 
     private static final String URL = "http://localhost:3333";
 
-    /** Another one each time, of the same list, which is empty when a test begins. */
+    /** Opens a new driver on the same list, which is empty when a test begins. */
     abstract Driver open() throws Exception;
 
     @Test

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The nine functions, on any driver. */
+/** Tests the nine functions of gosd, independently of the driver. */
 @Timeout(60)
 class GosdTest {
 

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;
 
-/** A file of SQLite as a list, and what may be wrong with it. */
+/** Tests the list in a SQLite file, and unusable files. */
 @Timeout(30)
 class JdbcDriverTest {
 

@@ -163,7 +163,7 @@ class AwayTest {
         aCrashedNodeIsGoneAfterItsLease(RedisServer.VALKEY);
     }
 
-    /** What crashed is an entry that was written as the registry writes it, and not renewed. */
+    /** The crash is simulated by an entry in the registry's format that is never renewed. */
     private static void aCrashedNodeIsGoneAfterItsLease(RequiredTool tool) throws Exception {
         try (var server = RedisServer.start(tool)) {
             var settings =
@@ -175,7 +175,7 @@ class AwayTest {
             assertThat(server.ask("HLEN", "gosd").number()).isEqualTo(2);
             try (var here = registry(settings.with(RedisOptions.REFRESH, second()), 1)) {
                 eventually(BACK, () -> ids(here).equals(List.of("users-20160315122936.6")));
-                // As gosd reads it: the length of a hash counts fields that have just ended.
+                // HGETALL, as in gosd: HLEN still counts fields that have just expired.
                 assertThat(server.ask("HGETALL", "gosd").list()).hasSize(2);
             }
         }

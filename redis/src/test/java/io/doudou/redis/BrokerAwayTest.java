@@ -117,7 +117,7 @@ class BrokerAwayTest {
         }
     }
 
-    /** Also where the server counts from the last message, as Redis does before 7.2. */
+    /** Also before Redis 7.2, where the idle time counts from the last message. */
     @Test
     void heartbeatsKeepAMemberWithoutMessagesFromBeingIdle() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS)) {
@@ -292,7 +292,7 @@ class BrokerAwayTest {
         return !got.isEmpty();
     }
 
-    /** As every publisher does that wants to be sure: until it was taken. */
+    /** Publishes each message until the broker has stored it. */
     private static void publishAll(Broker broker, int count, CountDownLatch half) {
         for (int i = 0; i < count; i++) {
             while (!isPublished(broker, "" + i)) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Records all commands that a server receives from any client while this is open. */
 public final class Monitor implements AutoCloseable {
 
-    /** The last thing that is sent, so that everything before it was seen. */
+    /** A marker that is sent last: once it is seen, all earlier commands were seen. */
     private static final String END = "the end";
 
     private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -30,7 +30,7 @@ public final class Monitor implements AutoCloseable {
         lines.readLine();
     }
 
-    /** The words of each command so far; those of scripts are among them, and the scripts not. */
+    /** The commands so far, with those that scripts ran, but without EVAL and EVALSHA. */
     List<List<String>> commands() throws IOException {
         server.ask("ECHO", END);
         var commands = new ArrayList<List<String>>();
@@ -43,7 +43,7 @@ public final class Monitor implements AutoCloseable {
         return commands;
     }
 
-    /** The words of each command from here on until this one was sent so often. */
+    /** The next commands, until {@code command} was seen {@code times} times. */
     public List<List<String>> await(String command, int times) throws IOException {
         var commands = new ArrayList<List<String>>();
         for (int seen = 0; seen < times; ) {

@@ -77,7 +77,7 @@ class MonitorTest {
             registry.register(users);
             registry.lookup("users");
             while (watch.next().orElseThrow().isEmpty()) {
-                // The next answer is that it was registered.
+                // Waits for the snapshot that has the node.
             }
             registry.deregister(users);
             registry.register(users);

@@ -89,7 +89,7 @@ class TlsTest {
                 .hasMessageContainingAll("GDD_REDIS_TRUST", file.toString());
     }
 
-    /** One whose certificate is trusted, and is that of these names. */
+    /** Starts a TLS server with a trusted certificate for these names. */
     private Settings start(String names) throws Exception {
         var certificate = Certificate.make(folder, names);
         var port = ServerProcess.freePort();

@@ -58,7 +58,7 @@ class TroubledServerTest {
         }
     }
 
-    /** What metrics and health show. */
+    /** Whether metrics and health report a failing worker. */
     private static boolean isFailing(List<WorkerStatus> workers) {
         return workers.stream().anyMatch(each -> each.failingSince().isPresent());
     }

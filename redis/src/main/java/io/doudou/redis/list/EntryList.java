@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * field itself does, and programs of gosd no longer see it. Elsewhere the lease is a key
  * `gosd:lease:<field>` with an expiry, the hash `gosd:leased` remembers which fields ever had
  * one, and each program of this framework removes those whose lease has ended. An entry that
- * never had a lease belongs to a program of gosd and is never touched.
+ * never had a lease belongs to a program of gosd, and only GDD_GOSD_REMOVE_AFTER removes it.
  *
  * One script writes entry and lease, so that a crash cannot leave an entry without a lease. When
  * an entry is removed by mistake or by another program, its owner notices and writes it again.

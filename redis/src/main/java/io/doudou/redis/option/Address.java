@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * rediss://user:password@redis:6380/2}.
  *
  * @param isEncrypted whether connections use TLS
- * @param user empty to use {@code GDD_REDIS_USER}
- * @param password empty to use {@code GDD_REDIS_PASSWORD}
+ * @param user empty for the default user
+ * @param password empty to use {@code GDD_REDIS_USER} and {@code GDD_REDIS_PASSWORD}
  * @param database 0 to use {@code GDD_REDIS_DATABASE}
  */
 public record Address(

@@ -19,8 +19,8 @@ import java.util.Optional;
  * How a topic is stored in Redis
  *
  * A topic is one stream, `doudou:topic:<topic>`, with two fields in each entry: the header as a
- * JSON object, and the body. A queue is a consumer group of its name; a subscription without a
- * queue is a group with one member. The hash `doudou:room:<topic>` has the largest number of
+ * JSON object, and the body. A queue is the consumer group `queue:<name>`; a subscription without
+ * a queue is a group with one member. The hash `doudou:room:<topic>` limits the number of
  * waiting messages for each group with members: publishing fails when one of them has that many.
  *
  * Messages that a member has read and not acknowledged are pending. While the member works on
@@ -293,7 +293,7 @@ public final class TopicStream {
         return value == null ? new byte[0] : value.bytes();
     }
 
-    /** The key of the stream, for error messages. */
+    /** The key of the stream. */
     public String stream() {
         return "doudou:topic:" + topic;
     }

@@ -76,6 +76,6 @@ public sealed interface Reply {
     }
 
     private Malformed unexpected(String wanted) {
-        return new Malformed("redis answered " + this + " where " + wanted + " was expected");
+        return new Malformed("redis replied " + this + " where " + wanted + " was expected");
     }
 }
