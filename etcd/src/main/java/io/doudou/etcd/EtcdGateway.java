@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  */
 final class EtcdGateway implements AutoCloseable {
 
-    /** How much of another server's error is quoted in messages. */
+    /** How much of an error body that is not etcd's is quoted in messages. */
     private static final int REASON_CHARS_MAX = 300;
 
     private static final int PORT = 2379;
@@ -143,7 +143,7 @@ final class EtcdGateway implements AutoCloseable {
      * too old.
      *
      * @param line called with each response, one after another, by another thread
-     * @throws Unreachable when the connection is cut before, or the member has lost the others
+     * @throws Unreachable when the connection breaks earlier, or the member has no leader
      * @throws IllegalArgumentException when etcd refuses the login or the request
      */
     void watch(JsonCodec.Write<EtcdGateway> body, Duration atMost, Consumer<GatewayReply> line) {

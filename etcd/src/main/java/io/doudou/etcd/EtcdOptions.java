@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of etcd. How long a registration lasts and how often it is renewed are {@code
- * GDD_REGISTER_TTL} and {@code GDD_REGISTER_INTERVAL}.
+ * The settings of etcd. A registration lasts for {@code GDD_REGISTER_TTL}, and is renewed every two
+ * seconds, or every {@code GDD_REGISTER_INTERVAL} if that is shorter.
  */
 public final class EtcdOptions {
 
@@ -41,7 +41,7 @@ public final class EtcdOptions {
             Option.duration("GDD_ETCD_TIMEOUT", Duration.ofSeconds(2))
                     .within(Duration.ofMillis(10), Duration.ofMinutes(1));
 
-    /** All of them, for the pages and warnings that list them. */
+    /** All options, for pages and warnings that list them. */
     public static final List<Option<?>> ALL = List.of(ADDRESS, USER, PASSWORD, TRUST, TIMEOUT);
 
     private EtcdOptions() {}

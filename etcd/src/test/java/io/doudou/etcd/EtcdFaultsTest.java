@@ -33,14 +33,14 @@ import java.util.stream.Collectors;
 @Timeout(120)
 class EtcdFaultsTest {
 
-    /** What a program of go-micro writes. */
+    /** A registration as go-micro writes it. */
     private static final String OF_GO =
             """
             {"name":"users","version":"latest","metadata":null,"endpoints":[],"nodes":[
             {"metadata":{"protocol":"mucp"},"id":"users-go","address":"10.0.0.7:4000"}]}\
             """;
 
-    /** Room for the two log files of 64 MB that etcd begins with, and little more. */
+    /** Enough for etcd's two initial log files of 64 MB, and little more. */
     private static final int DISK_MEGABYTES = 140;
 
     private EtcdServer server;
@@ -87,7 +87,7 @@ class EtcdFaultsTest {
             server.wipe();
             server.begin();
             eventually(() -> count(registry) == 2);
-            // Whatever the watch tells of on the way, it never lacks a node that it had.
+            // No snapshot in between may be empty.
             for (var nodes = 1; nodes < 2; ) {
                 nodes = count(watch.next().orElseThrow());
                 assertThat(nodes).isPositive();

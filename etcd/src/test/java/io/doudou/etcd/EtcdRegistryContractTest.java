@@ -50,8 +50,8 @@ class EtcdRegistryContractTest extends RegistryContract {
     }
 
     /**
-     * Their texts are there twice, for programs of go-micro and for ours. etcd refuses the second
-     * one, and gRPC the third one, which does not reach etcd.
+     * Metadata is stored twice, for go-micro and for Doudou. etcd refuses the second node; gRPC
+     * refuses the third before it reaches etcd.
      */
     @Test
     void aNodeThatIsTooLargeForARequestIsRefused() {
