@@ -1,4 +1,4 @@
-/** The registry in Eureka, in the form of Spring Cloud. */
+/** A registry in Eureka that is compatible with Spring Cloud. */
 module io.doudou.eureka {
     exports io.doudou.eureka;
 

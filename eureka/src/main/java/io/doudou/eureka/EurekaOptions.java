@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of Eureka. How long a registration lasts and how often it is renewed are {@code
- * GDD_REGISTER_TTL} and {@code GDD_REGISTER_INTERVAL}.
+ * The settings of Eureka. A registration lasts for {@code GDD_REGISTER_TTL}, and is renewed every
+ * two seconds, or every {@code GDD_REGISTER_INTERVAL} if that is shorter.
  */
 public final class EurekaOptions {
 
@@ -55,7 +55,7 @@ public final class EurekaOptions {
      */
     public static final Option<Boolean> CHECK = Option.flag("GDD_EUREKA_CHECK", true);
 
-    /** All of them, for the pages and warnings that list them. */
+    /** All options, for pages and warnings that list them. */
     public static final List<Option<?>> ALL =
             List.of(ADDRESS, USER, PASSWORD, TRUST, TIMEOUT, REFRESH, CHECK);
 

@@ -34,13 +34,13 @@ final class EurekaHost implements AutoCloseable {
     private final String[] more;
     private ConfigurableApplicationContext running;
 
-    /** The server of Spring Cloud as its manual starts it. */
+    /** Spring Cloud's server, set up as in its manual. */
     @Configuration
     @EnableAutoConfiguration
     @EnableEurekaServer
     static class Server {}
 
-    /** The same as that manual locks it: {@code shop} may register, {@code guest} may not. */
+    /** The same with Spring Security: {@code shop} may register, {@code guest} may not. */
     @EnableWebSecurity
     static class LockedServer extends Server {
 
@@ -52,7 +52,7 @@ final class EurekaHost implements AutoCloseable {
                     .build();
         }
 
-        /** Before the filter that responds for Eureka, as Spring Boot puts it. */
+        /** Puts the security filter before Eureka's, as Spring Boot does. */
         @Bean
         DelegatingFilterProxyRegistrationBean first() {
             var filter = new DelegatingFilterProxyRegistrationBean("springSecurityFilterChain");
@@ -106,8 +106,7 @@ final class EurekaHost implements AutoCloseable {
                         "--server.port=" + port,
                         "--eureka.client.register-with-eureka=false",
                         "--eureka.client.fetch-registry=false",
-                        // Its only peer is itself. Unless told, it sends what it learns to port
-                        // 8761.
+                        // Its only peer is itself; by default it would replicate to port 8761.
                         "--eureka.instance.hostname=127.0.0.1",
                         "--eureka.client.service-url.defaultZone=" + url() + "/",
                         "--eureka.server.enable-self-preservation=false",

@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** A registry in a real server, and what it shares with services of Spring Cloud. */
+/** Runs the registry contract on a real server, and tests Spring Cloud's format. */
 class EurekaRegistryContractTest extends RegistryContract {
 
     /** As the client of Spring Cloud 5 registers {@code spring.application.name=orders}. */

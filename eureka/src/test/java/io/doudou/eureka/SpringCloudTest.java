@@ -76,7 +76,7 @@ class SpringCloudTest {
                         "--server.address=127.0.0.1",
                         "--server.port=0",
                         "--eureka.instance.hostname=127.0.0.1",
-                        // The libraries of the server are here, too; without them this is the rule.
+                        // The default, unless the server's libraries are present, as here.
                         "--eureka.client.jersey.enabled=false",
                         "--eureka.client.service-url.defaultZone=" + server.url());
         return new ProcessBuilder(command)
