@@ -44,7 +44,7 @@ public final class ZooKeeperOptions {
             Option.duration("GDD_ZOOKEEPER_TIMEOUT", Duration.ofSeconds(5))
                     .within(Duration.ofMillis(10), Duration.ofMinutes(1));
 
-    /** All of them, for the pages and warnings that list them. */
+    /** All options, for pages and warnings that list them. */
     public static final List<Option<?>> ALL = List.of(ADDRESS, USER, PASSWORD, TLS, TRUST, TIMEOUT);
 
     private ZooKeeperOptions() {}

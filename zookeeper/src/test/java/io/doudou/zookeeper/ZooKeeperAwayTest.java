@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 @Timeout(180)
 class ZooKeeperAwayTest {
 
-    /** Room for the first file of transactions, of 64 MB, and not for the next one. */
+    /** Enough for the first transaction log of 64 MB, but not for the second. */
     private static final int DISK_MEGABYTES = 72;
 
     private static final int ENTRY_BYTES = 500_000;
@@ -61,7 +61,7 @@ class ZooKeeperAwayTest {
         }
     }
 
-    /** The session of the admin has expired with the server, and begins again. */
+    /** False until the admin has a new session; the old one expired with the server. */
     private static boolean isOpenedToAll(Session admin) {
         var all = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
         try {
@@ -91,7 +91,7 @@ class ZooKeeperAwayTest {
         }
     }
 
-    /** The server ends when it cannot write, as every server that wants to be started again. */
+    /** Writes until the disk is full, which makes the server exit. */
     private static void fill(Settings settings) {
         var entry = new byte[ENTRY_BYTES];
         try (var session = new Session(settings, Duration.ofSeconds(6))) {
@@ -100,7 +100,7 @@ class ZooKeeperAwayTest {
                 session.send(client -> client.setData().forPath("/fill", entry));
             }
         } catch (Unreachable full) {
-            // That was wanted.
+            // Expected: the server has exited.
         }
     }
 

@@ -37,7 +37,7 @@ import java.util.Random;
 @Timeout(120)
 class ZooKeeperFaultsTest {
 
-    /** What a program of go-micro writes. */
+    /** A registration as go-micro writes it. */
     private static final String OF_GO =
             """
             {"name":"users","version":"latest","metadata":null,"endpoints":[],"nodes":[
@@ -77,7 +77,7 @@ class ZooKeeperFaultsTest {
             registry.register(service("b"));
             server = new TestingServer(port);
             eventually(() -> count(registry) == 2);
-            // Whatever the watch tells of on the way, it never lacks a node that it had.
+            // No snapshot in between may be empty.
             for (var nodes = 1; nodes < 2; ) {
                 nodes = count(watch.next().orElseThrow());
                 assertThat(nodes).isPositive();

@@ -29,7 +29,7 @@ class ZooKeeperRegistryContractTest extends RegistryContract {
         }
     }
 
-    /** What earlier tests have registered ended with their registries. */
+    /** Needs no clean-up: nodes of earlier tests ended with their sessions. */
     @Override
     protected Registry open() {
         var settings = Settings.none().with(ZooKeeperOptions.ADDRESS, server.getConnectString());
