@@ -53,7 +53,7 @@ final class BrowserSessions implements Authenticator {
     }
 
     /**
-     * @throws IllegalArgumentException when the program has no name and secret
+     * @throws IllegalArgumentException when the client id or secret is missing
      */
     static BrowserSessions of(Settings settings, Issuer issuer, Ticker ticker) {
         var secret = settings.get(LoginOptions.CLIENT_SECRET);

@@ -37,7 +37,7 @@ final class CertificateAuthenticator implements Authenticator {
     }
 
     /**
-     * @throws IllegalArgumentException when an entry is no name with roles
+     * @throws IllegalArgumentException when an entry is not of the form {@code name=roles}
      */
     static CertificateAuthenticator of(Settings settings) {
         var roles = new HashMap<String, Set<String>>();

@@ -130,7 +130,7 @@ final class CodeFlow {
                 page + separator + IssuerConnection.encoded(asked), attempt.set(request, value));
     }
 
-    /** The requested page on this host; two slashes would begin the name of another. */
+    /** The requested page. Leading slashes are collapsed, because {@code //} names another host. */
     private static String page(Request request) {
         try {
             var path = request.link(request.path()).replaceFirst("^[/\\\\]+", "/");

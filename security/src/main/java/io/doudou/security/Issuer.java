@@ -141,7 +141,7 @@ final class Issuer implements Resource {
                         return now.keys();
                     }
                     if (!tries.take()) {
-                        throw new IOException(url + " has not answered yet");
+                        throw new IOException(url + " has not responded yet");
                     }
                     return fetch();
                 });
@@ -218,7 +218,7 @@ final class Issuer implements Resource {
         return document;
     }
 
-    /** Optional, because callers with known tokens are still served. */
+    /** Fails only until the keys are first fetched; optional, as only tokens depend on them. */
     @Override
     public List<Check> checks() {
         return List.of(Check.ping("login", this::keys).optional());

@@ -97,23 +97,23 @@ final class IssuerConnection {
             }
             var status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
-                throw new IOException(address + " answers with " + status);
+                throw new IOException(address + " responds with " + status);
             }
             try (var in = connection.getInputStream()) {
                 var bytes = in.readNBytes(BYTES_MAX + 1);
                 if (bytes.length > BYTES_MAX) {
                     throw new IOException(
-                            address + " answers with more than " + BYTES_MAX + " bytes");
+                            address + " responds with more than " + BYTES_MAX + " bytes");
                 }
                 return JSONObjectUtils.parse(new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (ParseException noJson) {
-            throw new IOException(address + " does not answer with a JSON object", noJson);
+            throw new IOException(address + " does not respond with a JSON object", noJson);
         } catch (ConnectException
                 | SocketTimeoutException
                 | SSLException
                 | UnknownHostException away) {
-            throw new IOException(address + " is not reached: " + away, away);
+            throw new IOException(address + " cannot be reached: " + away, away);
         } finally {
             connection.disconnect();
         }

@@ -53,17 +53,17 @@ public final class LoginOptions {
 
     /**
      * The OAuth client id of this program. With it, calls without a caller's token, such as those
-     * of jobs, use a token of the program itself.
+     * of jobs, use the program's own token, for the services that {@code GDD_LOGIN_FORWARD} allows.
      */
     public static final Option<String> CLIENT_ID = Option.text("GDD_LOGIN_CLIENT_ID", "");
 
-    /** The secret of {@link #CLIENT_ID}. */
+    /** The secret of {@link #CLIENT_ID}. Session cookies are encrypted with it. */
     public static final Option<String> CLIENT_SECRET =
             Option.text("GDD_LOGIN_CLIENT_SECRET", "").secret();
 
     /**
-     * Additional parameters of this program's token request, separated by commas: {@code
-     * audience=library}, {@code scope=library.read}.
+     * Additional parameters of this program's token request and of browser logins, separated by
+     * commas: {@code audience=library}, {@code scope=library.read}.
      */
     public static final Option<String> CLIENT_FIELDS = Option.text("GDD_LOGIN_CLIENT_FIELDS", "");
 

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A management extension with the pages for logins in a browser: the one to which the issuer sends
- * browsers back, and the one to log out. Has no state, and shares only the settings with {@link
- * BrowserSessions}.
+ * A management extension with the endpoints of the browser login: {@code /login/callback} and
+ * {@code /logout}. It creates its own {@link BrowserSessions}, which works because sessions live
+ * only in cookies.
  */
 public final class LoginPages implements Surface {
 

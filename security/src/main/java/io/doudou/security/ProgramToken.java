@@ -152,7 +152,7 @@ final class ProgramToken {
         var address = endpoint.address();
         var response = connection.post(address, authorization, form);
         if (!(response.get("access_token") instanceof String token)) {
-            throw new IOException(address + " answers without a token");
+            throw new IOException(address + " responds without a token");
         }
         var lives =
                 response.get("expires_in") instanceof Number seconds

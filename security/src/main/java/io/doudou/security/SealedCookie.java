@@ -42,7 +42,7 @@ final class SealedCookie {
     private final Ticker ticker;
 
     /**
-     * @param name of the cookie; one cannot be used as another
+     * @param name of the cookie; part of the key, so that cookies cannot be swapped
      * @param secret that all nodes of the service share
      */
     SealedCookie(String name, String secret, Duration life, SecureRandom random, Ticker ticker) {
@@ -129,9 +129,9 @@ final class SealedCookie {
     }
 
     /**
-     * The {@code Set-Cookie} header that stores a value until it expires. Browsers also send it
-     * when a link of another site leads here, because the person has logged in here; they do not
-     * with forms and scripts of other sites.
+     * The {@code Set-Cookie} header that stores a value until it expires. With {@code
+     * SameSite=Lax}, browsers send it when a link of another site leads here, but not with that
+     * site's POST forms and scripts.
      */
     String set(Request request, String value) {
         return written(request, value, life.toSeconds());

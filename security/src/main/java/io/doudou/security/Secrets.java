@@ -59,7 +59,7 @@ final class Secrets {
             return HexFormat.of().parseHex(secret.substring(HASHED.length()));
         } catch (IllegalArgumentException noHex) {
             throw new IllegalArgumentException(
-                    option.key() + " has a secret after sha256= that is no hash in hexadecimal",
+                    option.key() + " has a secret after sha256= that is not a hexadecimal hash",
                     noHex);
         }
     }

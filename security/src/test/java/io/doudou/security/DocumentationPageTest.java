@@ -158,7 +158,7 @@ class DocumentationPageTest {
                 .noneMatch(cookie -> cookie.startsWith("theme="));
     }
 
-    /** Those of services at other ports of this machine are among them. */
+    /** The cookies of a request, including those of services at other local ports. */
     private static List<String> cookies(Request request) {
         return List.of(String.join("; ", request.headers().all("Cookie")).split("; "));
     }

@@ -20,7 +20,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Operators read who was refused and why, and no secrets, at whatever level they log. */
+/** The log names refused callers and the reason, but no secrets at any level. */
 class RefusalLogTest {
 
     private final Services services = new Services();

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An issuer and applications that know its callers, for one test. */
+/** An issuer and applications that accept its tokens, for one test. */
 final class Services implements AutoCloseable {
 
     private final Deque<Application> running = new ArrayDeque<>();
@@ -20,7 +20,7 @@ final class Services implements AutoCloseable {
         return issuer;
     }
 
-    /** An application with two lines of settings, and more. */
+    /** An application with issuer and audience set, and further settings. */
     Application application(Map<String, String> more) {
         var all = new HashMap<String, String>();
         all.put("GDD_LOGIN_ISSUER", issuer.url());

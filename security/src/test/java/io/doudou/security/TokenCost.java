@@ -62,7 +62,7 @@ final class TokenCost {
         }
     }
 
-    /** Each request brings a text of its own, as from the network. */
+    /** Each request has a new string, as when it comes from the network. */
     private static Request request(byte[] header) {
         var text = new String(header, StandardCharsets.ISO_8859_1);
         var fields = FieldList.of("Host", "x", "Accept", "*/*", "Authorization", text);
