@@ -75,7 +75,7 @@ final class Contexts {
         return Map.copyOf(all);
     }
 
-    /** The two headers in the scope. */
+    /** Reads {@code traceparent} and {@code tracestate} from a call scope. */
     private enum Fields implements TextMapGetter<CallScope> {
         HERE;
 

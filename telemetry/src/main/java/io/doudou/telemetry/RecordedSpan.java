@@ -92,7 +92,7 @@ final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
         span.setStatus(StatusCode.ERROR);
     }
 
-    /** Whether the reader stopped before the end; a call without any response has failed. */
+    /** Whether the caller cancelled; for a client, only after a response, else the call failed. */
     private boolean isCancelled(Throwable failure) {
         return (failure instanceof Cancelled || failure instanceof InterruptedException)
                 && (isServed() || answered);

@@ -30,7 +30,7 @@ final class BrokerServer implements AutoCloseable {
     }
 
     /**
-     * Starts a Redis without a memory.
+     * Starts Redis without persistence.
      *
      * @throws org.opentest4j.TestAbortedException when the program is missing
      */

@@ -60,7 +60,7 @@ class CallSpansTest {
         return http.send(request, BodyHandlers.ofString());
     }
 
-    /** Who was called by whom: each is the child of the one before it. */
+    /** Asserts that each span is the child of the one before it. */
     private static void assertChain(List<SpanData> spans, SpanKind... kinds) {
         assertThat(spans).extracting(SpanData::getKind).containsExactly(kinds);
         for (int i = 1; i < spans.size(); i++) {

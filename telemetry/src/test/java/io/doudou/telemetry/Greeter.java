@@ -30,7 +30,7 @@ final class Greeter {
     private final AtomicInteger busy = new AtomicInteger(1);
 
     /**
-     * @param greeting what is answered to a name that is none of those that fail
+     * @param greeting the response to a name that does not trigger a failure
      */
     Greeter(UnaryOperator<String> greeting) {
         this.greeting = greeting;
@@ -78,7 +78,7 @@ final class Greeter {
         return Response.items(request, TEXT, Source.from(sink -> count(sink, to)));
     }
 
-    /** Below zero there is no end, and to zero not even a begin. */
+    /** Counts for ever if {@code to} is negative, and blocks without a value if it is zero. */
     private static void count(Source.Sink<String> sink, int to) throws Exception {
         if (to == 0) {
             new CountDownLatch(1).await();

@@ -16,12 +16,12 @@ final class Programs implements AutoCloseable {
     final Recorder recorder = new Recorder();
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
-    /** One that is not started yet. */
+    /** An application that is not started yet. */
     Application program(Map<String, String> environment) {
         return closing(silent(environment)).tracing(Telemetry.of(recorder.sdk()));
     }
 
-    /** One that nobody told who records. */
+    /** An application that finds its tracing through the service loader. */
     Application foundByItself(Routes routes) {
         return silent(Map.of()).serve(routes).start();
     }

@@ -34,7 +34,7 @@ final class Recorder implements SpanExporter {
         return sdk;
     }
 
-    /** The next spans: each behind its parent, those without one in the order of their begin. */
+    /** Waits for the next spans: children after their parent, roots by start time. */
     List<SpanData> spans(int count) throws InterruptedException {
         var spans = new ArrayList<SpanData>();
         while (spans.size() < count) {
@@ -44,7 +44,7 @@ final class Recorder implements SpanExporter {
             }
             spans.add(next);
         }
-        // Begins of different processes are told by different clocks.
+        // Start times of different processes come from different clocks.
         spans.sort(
                 Comparator.comparing((SpanData span) -> path(span, spans).getFirst(), BY_BEGIN)
                         .thenComparing(span -> path(span, spans).size())
@@ -52,7 +52,7 @@ final class Recorder implements SpanExporter {
         return spans;
     }
 
-    /** From the outermost of its callers to the span itself. */
+    /** The ancestors of a span from the root down, and the span itself. */
     private static List<SpanData> path(SpanData span, List<SpanData> all) {
         var path = new ArrayList<>(List.of(span));
         for (var above = parent(span, all); above.isPresent(); above = parent(above.get(), all)) {
@@ -67,7 +67,7 @@ final class Recorder implements SpanExporter {
                 .findFirst();
     }
 
-    /** Whether more has ended than was asked for. */
+    /** Whether all ended spans have been taken. */
     boolean isEmpty() {
         return ended.isEmpty();
     }

@@ -41,7 +41,7 @@ class StreamSpansTest {
         return programs.program(Map.of("GREETER", address)).client("greeter");
     }
 
-    /** The attempt, and what it was for the service. */
+    /** The client span of an attempt, and its server span. */
     private List<SpanData> pair() throws InterruptedException {
         var spans = recorder.spans(2);
         assertThat(spans)

@@ -43,7 +43,7 @@ class TraceContextTest {
         programs.close();
     }
 
-    /** Answers with the trace as the handler sees it. */
+    /** An application that responds with the trace that its handler sees. */
     private Application telling() {
         return programs.program(Map.of())
                 .serve(new Greeter(name -> CallScope.current().traceParent().orElse("")).routes())
@@ -74,7 +74,7 @@ class TraceContextTest {
         assertThat(seen).isEqualTo(header(served));
     }
 
-    /** As go-micro's wrappers write it, which is metadata for them. */
+    /** go-micro's tracing wrappers send the trace as metadata. */
     @Test
     void theMetadataOfACallerOfGoMicroNamesItsTrace() throws Exception {
         var request =
