@@ -96,7 +96,7 @@ final class CheckRun {
         }
     }
 
-    // An Error counts, too: a check that lacks a class is one that fails.
+    // Catches Errors, too: a missing class makes the check fail.
     private CheckResult run(Body body) {
         try {
             body.run();

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Runs the health checks of an application in parallel. Each check runs at most once at a time, and
- * concurrent requests share its result, so probes cause no load. Thread-safe.
+ * concurrent requests share its result. Thread-safe.
  */
 final class Checks {
 

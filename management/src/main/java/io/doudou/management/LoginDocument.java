@@ -28,10 +28,7 @@ final class LoginDocument {
         this.schemes = List.copyOf(schemes);
     }
 
-    /**
-     * Adds the login methods and roles to a service's document; returns it unchanged when no login
-     * is configured.
-     */
+    /** Adds the login methods to a service's document; unchanged if none is configured. */
     Map<String, Object> of(Map<String, Object> document, List<Route> routes) {
         if (schemes.isEmpty()) {
             return document;

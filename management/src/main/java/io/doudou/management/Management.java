@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The management pages and the metrics, mounted when {@link ManagementOptions#ENABLE} says so.
- * Found by the server through the service loader. Thread-safe.
+ * Mounts the management pages and metrics if {@link ManagementOptions#ENABLE} is set; the health
+ * endpoints also if the application has checks. Found through the service loader. Thread-safe.
  */
 public final class Management implements Surface {
 
@@ -155,7 +155,7 @@ public final class Management implements Surface {
                 route("PUT", path, "PutLogLevel", page::change));
     }
 
-    /** The name of the service for other services, or the names of all services. */
+    /** The title of the pages: {@code GDD_SERVICE_NAME}, else the names of all services. */
     private static String nameOf(Mounted application) {
         return application
                 .settings()
@@ -171,8 +171,8 @@ public final class Management implements Surface {
     }
 
     /**
-     * The error of the compiler, when the sources are newer than the running code. Every page
-     * requests this once; the status 204 means that the program does not run in development.
+     * The compiler's error while the sources do not compile. In development, pages poll this every
+     * second; otherwise the status is 204, and they stop.
      */
     private static Route problem(Mounted application) {
         return get(

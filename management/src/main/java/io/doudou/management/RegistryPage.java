@@ -14,9 +14,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
- * Shows the registry view: as JSON for programs, and as events for the page and other watchers. The
- * registry is asked at most once in {@link RegistryEvents#POLL}, however many clients watch, and
- * not at all while none does. Thread-safe; the lock guards the last snapshot.
+ * Shows the registry view: as JSON for programs, and as events for the page and other watchers. A
+ * successful read is cached for {@link RegistryEvents#POLL}, however many clients watch, and
+ * nothing is read while none does. Thread-safe; the lock guards the last snapshot.
  */
 final class RegistryPage {
 

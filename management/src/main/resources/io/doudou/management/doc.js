@@ -62,7 +62,7 @@ function isJson(text) {
   }
 }
 
-// The viewer reads JSON into numbers of JavaScript before it shows them.
+// Shows JSON responses unparsed, because the viewer would round their numbers.
 const exactNumbers = {
   wrapComponents: {
     responseBody: (Original, { React }) => (props) => {
@@ -81,7 +81,7 @@ const exactNumbers = {
   },
 };
 
-// What the reader has entered for the operation that is being tried, by names such as "cookie.theme".
+// The parameters entered for the current request, by names such as "cookie.theme".
 let entered = {};
 
 const rememberParameters = {
@@ -116,8 +116,8 @@ function withLogin(request) {
 
 let lastCookies = new Set();
 
-// A browser sends the cookies that it keeps, and leaves out those that a script puts into a request. The
-// viewer puts only the last parameter there. What stays in the header is for the command that it shows.
+// Stores cookie parameters as real cookies, because browsers drop a Cookie header set by a script.
+// The header is completed for the curl command; the viewer puts only the last parameter there.
 function withCookies(request) {
   if (request.loadSpec || new URL(request.url, location.href).origin !== location.origin) return request;
   const cookies = new Set(enteredIn("cookie").map(([name, value]) => `${name}=${encodeURIComponent(value)}`));
@@ -133,7 +133,7 @@ function withCookies(request) {
   return request;
 }
 
-// The viewer looks up what a choice is called in this table, misses it, and leaves it out of its examples.
+// With a discriminator mapping, the viewer omits the discriminator from its examples.
 const MAPPING = /("discriminator"\s*:\s*\{[^{}]*?),\s*"mapping"\s*:\s*\{[^{}]*\}/g;
 
 function withoutMapping(response, address) {
@@ -171,7 +171,7 @@ async function menu() {
   select.onchange = () => show(select.value);
 }
 
-// The viewer does not ask what the reader prefers; it looks for this class.
+// The viewer ignores prefers-color-scheme, and looks for the class dark-mode.
 function followColors() {
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const apply = () => document.documentElement.classList.toggle("dark-mode", dark.matches);

@@ -56,7 +56,7 @@ async function show() {
   }
 }
 
-// Nothing but this page says that the documents are missing.
+// Missing documents are reported only here.
 show().catch((failure) => {
   document.getElementById("summary").textContent = `The list of operations could not be loaded (${failure.message}). Reload the page.`;
 });

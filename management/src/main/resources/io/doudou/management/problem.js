@@ -1,4 +1,4 @@
-// Under svc run -w: shows on every page what the compiler says, as long as it says it.
+// Under svc run -w: shows the compiler's errors on every page until they are fixed.
 "use strict";
 
 async function showProblem() {
@@ -8,7 +8,7 @@ async function showProblem() {
   const box = document.getElementById("problem") || document.createElement("pre");
   box.id = "problem";
   box.hidden = !text;
-  box.textContent = text && `The sources do not compile; the code before them answers.\n\n${text}`;
+  box.textContent = text && `The sources do not compile; the last working version is still running.\n\n${text}`;
   if (!box.parentNode) document.body.prepend(box);
   setTimeout(showProblem, 1000);
 }

@@ -1,4 +1,5 @@
-// Keeps the table of nodes as the server tells it. Everything comes from other machines and goes in as text, never as markup.
+// Updates the node table from server-sent events. The values come from other machines,
+// so they are inserted as text, never as markup.
 "use strict";
 
 const COLUMNS = ["No.", "Service", "Hostname", "Address", "Status", "Uptime", "Runtime", "Doudou",
@@ -7,12 +8,12 @@ const CODE = ["Hostname", "Address", "Note"];
 const STATUSES = ["up", "suspect", "left", "dead"];
 const UNITS = [["day", 86400], ["hour", 3600], ["minute", 60], ["second", 1]];
 
-// What stands above the table, with the words of people; the rest is in the list below it.
+// The metrics above the table: name, title and tooltip. All metrics are listed below it.
 const HEAD = [
-  ["doudou_gossip_health_score", "Own health score", "0 is healthy; a node that hears too few answers doubts itself and waits longer"],
+  ["doudou_gossip_health_score", "Own health score", "0 is healthy; a node that misses probe responses raises its score and waits longer"],
   ["doudou_gossip_suspicions_total", "Suspicions", ""],
   ["doudou_gossip_refutations_total", "Refutations", ""],
-  ["doudou_gossip_queued", "News to send", ""],
+  ["doudou_gossip_queued", "Queued broadcasts", ""],
 ];
 
 const byId = (id) => document.getElementById(id);
@@ -32,7 +33,7 @@ function uptime(seconds) {
   return parts.join(" ");
 }
 
-/** Only what a browser can open without running it. */
+/** The URL of a node's documentation; empty unless it is http(s), to exclude javascript: URLs. */
 function documentation(address) {
   try {
     const url = new URL(address);
@@ -49,7 +50,7 @@ function values(node) {
     "Built": minutes(node.buildTime), "Note": node.note };
 }
 
-/** 2026-12-01 12:00 UTC, of what a machine wrote; anything else as it is. */
+/** Formats an ISO time as 2026-12-01 12:00 UTC; other text stays unchanged. */
 function minutes(time) {
   const parts = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d).*Z$/.exec(time || "");
   return parts ? `${parts[1]} ${parts[2]} UTC` : time;
@@ -98,7 +99,7 @@ function fill(row, node) {
 
 function mark(row) {
   row.classList.remove("changed");
-  void row.offsetWidth; // Without this, the browser sees no change and does not begin anew.
+  void row.offsetWidth; // Forces a reflow, which restarts the animation.
   row.classList.add("changed");
 }
 
@@ -193,9 +194,9 @@ function watch() {
   });
   on("nodes", showNodes);
   on("figures", showFigures);
-  on("problem", (problem) => live("off", `the registry does not answer: ${problem.detail}`));
+  on("problem", (problem) => live("off", `the registry does not respond: ${problem.detail}`));
   events.onerror = () => {
-    live("off", "this node does not answer; what you see is what it said last");
+    live("off", "this node does not respond; showing its last known state");
     if (events.readyState === EventSource.CLOSED) setTimeout(watch, 5000);
   };
 }

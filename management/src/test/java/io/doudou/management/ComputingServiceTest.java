@@ -28,7 +28,7 @@ class ComputingServiceTest {
 
     private static final int COMPUTING = 2 * Runtime.getRuntime().availableProcessors();
 
-    /** Far more than a request takes beside them, and far less than they compute. */
+    /** Far longer than another request takes, and far shorter than the handlers compute. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final CountDownLatch computing = new CountDownLatch(COMPUTING);

@@ -148,7 +148,7 @@ class RegistryBrowserTest {
             own.fails("no connection to 10.0.0.9");
             browser.await("document.body.innerText.includes('no connection to 10.0.0.9')");
         }
-        browser.await("document.getElementById('live').textContent.includes('said last')");
+        browser.await("document.getElementById('live').textContent.includes('last known state')");
         assertThat(browser.text()).contains("users-1");
     }
 
