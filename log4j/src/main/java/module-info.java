@@ -1,10 +1,10 @@
-/** One log where a program writes through SLF4J and Log4j 2. */
+/** Combines the framework's log with that of a program that uses Log4j 2. */
 module io.doudou.log4j {
     requires io.doudou.http;
     requires java.logging;
     // For the listener of changed configurations, which Log4j needs, too.
     requires static java.desktop;
-    // Without them there is nothing to connect.
+    // Optional: without them this module does nothing.
     requires static org.apache.logging.log4j;
     requires static org.apache.logging.log4j.core;
 
