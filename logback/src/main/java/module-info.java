@@ -1,7 +1,7 @@
-/** One log where a program writes through SLF4J and Logback. */
+/** Combines the framework's log with that of a program that uses Logback. */
 module io.doudou.logback {
     requires io.doudou.http;
-    // Without them there is nothing to connect.
+    // Optional: without them this module does nothing.
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;
     requires static org.slf4j;
