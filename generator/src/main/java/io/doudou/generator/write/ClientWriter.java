@@ -47,8 +47,7 @@ final class ClientWriter {
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addSuperinterface(contract)
                 .alwaysQualify(service.memberTypes().toArray(String[]::new))
-                .addJavadoc(
-                        "Calls {@link $T} remotely: one request for each call.\n", contract)
+                .addJavadoc("Calls {@link $T} remotely: one request for each call.\n", contract)
                 .addFields(fields)
                 .addField(ModuleClasses.SERVICE_CLIENT, "client", Modifier.PRIVATE, Modifier.FINAL)
                 .addMethod(constructor())
