@@ -9,9 +9,11 @@ import io.doudou.registry.Service;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Stores catalogs: the complete service lists (offers) that do not fit into a member's metadata.
@@ -19,7 +21,8 @@ import java.util.Optional;
  * owner.
  *
  * <p>A catalog is accepted only with the revision in the member's own metadata, so an old one that
- * still circulates does no harm.
+ * still circulates does no harm. Only catalogs of present members are relayed, or those of departed
+ * members would circulate for ever.
  */
 final class Catalogs {
 
@@ -38,6 +41,9 @@ final class Catalogs {
 
     private final Map<String, Catalog> byMember = new HashMap<>();
 
+    /** Catalogs of members that are not present, oldest first: they may be about to join. */
+    private final SequencedMap<String, Catalog> early = new LinkedHashMap<>();
+
     /** The offer of {@code member} with {@code revision}; empty when it has not arrived yet. */
     Optional<List<Service>> of(String member, long revision) {
         return Optional.ofNullable(byMember.get(member))
@@ -50,10 +56,10 @@ final class Catalogs {
     }
 
     /**
-     * Stores the catalog of another member, even before the metadata with its revision: the two
+     * Stores the catalog of a present member, even before the metadata with its revision: the two
      * arrive separately. An accepted catalog is not replaced.
      *
-     * @param current the revision in the member's metadata; 0 while it is not known
+     * @param current the revision in the member's metadata
      */
     void hear(Catalog catalog, long current) {
         var known = byMember.get(catalog.member);
@@ -63,8 +69,30 @@ final class Catalogs {
         }
     }
 
-    void forget(String member) {
-        byMember.remove(member);
+    /** Keeps the catalog of an unknown member until it joins, or newer ones displace it. */
+    void hearEarly(Catalog catalog) {
+        early.putLast(catalog.member, catalog);
+        if (early.size() > CATALOGS_MAX) {
+            early.pollFirstEntry();
+        }
+    }
+
+    /**
+     * Stores the catalog that arrived before its member; returns whether there was one.
+     *
+     * @param current the revision in the member's metadata
+     */
+    boolean admit(String member, long current) {
+        var catalog = early.remove(member);
+        if (catalog != null) {
+            hear(catalog, current);
+        }
+        return catalog != null;
+    }
+
+    /** Removes the catalog of a member; returns whether there was one. */
+    boolean forget(String member) {
+        return byMember.remove(member) != null;
     }
 
     /** The user state of this node for an exchange, its own catalog first. */

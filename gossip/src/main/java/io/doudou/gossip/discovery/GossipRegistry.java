@@ -245,10 +245,9 @@ public final class GossipRegistry implements Registry {
             var meta = NodeMeta.read(member.meta().toArray(), host(member));
             meta.ifPresentOrElse(
                     known -> seen(here, new Seen(member, known)),
-                    () -> members.remove(member.name()));
+                    () -> forget(here, member.name()));
         } else {
-            members.remove(member.name());
-            catalogs.forget(member.name());
+            forget(here, member.name());
             if (member.status() == Status.DEAD) {
                 services.died(member.name());
             }
@@ -256,6 +255,13 @@ public final class GossipRegistry implements Registry {
         show(member.name());
         if (!member.isPresent()) {
             services.rivals().forEach(this::show);
+        }
+    }
+
+    private void forget(Joined here, String member) {
+        members.remove(member);
+        if (catalogs.forget(member)) {
+            exchange.offer(catalogs.state(here.cluster().self().name()));
         }
     }
 
@@ -304,6 +310,9 @@ public final class GossipRegistry implements Registry {
         var name = seen.member().name();
         var offer = seen.meta().offer();
         members.put(name, seen);
+        if (catalogs.admit(name, offer.revision())) {
+            exchange.offer(catalogs.state(cluster.self().name()));
+        }
         var isKnown = offer.isWhole() || catalogs.of(name, offer.revision()).isPresent();
         if (!isKnown && questions.take()) {
             var question = new OfferQuestion(cluster.self().name());
@@ -328,10 +337,12 @@ public final class GossipRegistry implements Registry {
         }
         var self = joined.cluster().self().name();
         for (var catalog : heard) {
-            if (!catalog.member().equals(self)) {
-                var seen = members.get(catalog.member());
-                catalogs.hear(catalog, seen == null ? 0 : seen.meta().offer().revision());
+            var seen = members.get(catalog.member());
+            if (seen != null) {
+                catalogs.hear(catalog, seen.meta().offer().revision());
                 show(catalog.member());
+            } else if (!catalog.member().equals(self)) {
+                catalogs.hearEarly(catalog);
             }
         }
         exchange.offer(catalogs.state(self));

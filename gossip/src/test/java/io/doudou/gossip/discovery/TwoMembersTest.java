@@ -6,6 +6,7 @@ import static io.doudou.testkit.Eventually.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.Cluster;
+import io.doudou.gossip.ClusterApplication;
 import io.doudou.gossip.GossipOptions;
 import io.doudou.gossip.wire.Bytes;
 import io.doudou.option.Settings;
@@ -26,6 +27,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -92,6 +95,76 @@ class TwoMembersTest {
                         .mapToObj(i -> new Endpoint("Get" + i, Shape.NONE, Shape.NONE, Map.of()))
                         .toList();
         return new Service("usersvc", "2", Map.of("team", "a"), endpoints, List.of(NODE));
+    }
+
+    @Test
+    void theCatalogOfAMemberThatLeftIsNotRelayed() throws Exception {
+        int port = FreePort.find();
+        var stays = registry("stays", port, 0, 1);
+        var service = large();
+        stays.register(new Service("own", "1", Map.of(), service.endpoints(), List.of(NODE)));
+        try (var watch = stays.watch("usersvc")) {
+            var leaves = registry("leaves", 0, port, 1);
+            leaves.register(service);
+            seen(watch, found -> found.equals(List.of(service)));
+            leaves.close();
+            seen(watch, List::isEmpty);
+        }
+        var heard = new LinkedBlockingQueue<Bytes>();
+        var peer = peer("peer", port, heard);
+        assertThat(members(heard.take())).containsExactly("stays");
+
+        var stale = new Catalogs();
+        stale.put("leaves", 1, List.of(Service.of("usersvc", List.of(NODE))));
+        var responses = new LinkedBlockingQueue<Bytes>();
+        var asker = peer("asker", port, responses);
+        responses.take();
+        peer.tell("stays", Bytes.of(stale.alone("leaves").orElseThrow()));
+        // The response shows that the catalog has been read.
+        asker.tell("stays", Bytes.of(new OfferQuestion("asker").json()));
+        responses.take();
+
+        var later = new LinkedBlockingQueue<Bytes>();
+        peer("later", port, later);
+        assertThat(members(later.take())).containsExactly("stays");
+    }
+
+    /** A member without a registry, which collects the state of its seed, and its messages. */
+    private Cluster peer(String name, int seed, BlockingQueue<Bytes> heard) {
+        var application =
+                new ClusterApplication() {
+                    @Override
+                    public void merged(Bytes state, boolean joins) {
+                        if (joins) {
+                            heard.add(state);
+                        }
+                    }
+
+                    @Override
+                    public void received(Bytes payload) {
+                        heard.add(payload);
+                    }
+                };
+        var peer = Cluster.with(settings(name, 0, seed, 1)).application(application).start();
+        open.push(peer::abandon);
+        return peer;
+    }
+
+    private static List<String> members(Bytes state) {
+        return Catalogs.read(state.toArray()).stream().map(Catalogs.Catalog::member).toList();
+    }
+
+    @Test
+    void catalogsOfDepartedMembersMakeRoomForOneThatArrivesBeforeItsMember() {
+        var catalogs = new Catalogs();
+        for (int i = 0; i <= Catalogs.CATALOGS_MAX; i++) {
+            catalogs.hearEarly(new Catalogs.Catalog("pod" + i, 7, List.of()));
+        }
+        var newest = "pod" + Catalogs.CATALOGS_MAX;
+
+        assertThat(catalogs.admit("pod0", 7)).isFalse();
+        assertThat(catalogs.admit(newest, 7)).isTrue();
+        assertThat(members(Bytes.of(catalogs.state("self")))).containsExactly(newest);
     }
 
     @Test
