@@ -72,6 +72,9 @@ public final class GossipRegistry implements Registry {
     private final Workers workers = new Workers(Ticker.system());
     private final OfferExchange exchange = new OfferExchange(new FromOthers(), workers);
 
+    /** Keeps a registration from overtaking the leave of a deregistration. Taken before this. */
+    private final Object registering = new Object();
+
     // All fields below are guarded by this.
     private final MemberServices services = new MemberServices(view);
     private final Catalogs catalogs = new Catalogs();
@@ -98,7 +101,13 @@ public final class GossipRegistry implements Registry {
     }
 
     @Override
-    public synchronized void register(Service service) {
+    public void register(Service service) {
+        synchronized (registering) {
+            add(service);
+        }
+    }
+
+    private synchronized void add(Service service) {
         requireOpen();
         if (service.nodes().isEmpty()) {
             throw new IllegalArgumentException("service " + service.name() + " has no node");
@@ -112,8 +121,10 @@ public final class GossipRegistry implements Registry {
 
     @Override
     public void deregister(Service service) {
-        // Outside the lock, because leaving takes time and look-ups must continue meanwhile.
-        remove(service).ifPresent(Cluster::leave);
+        // Leaves without the main lock, because that takes time and look-ups must continue.
+        synchronized (registering) {
+            remove(service).ifPresent(Cluster::leave);
+        }
     }
 
     /** The cluster to leave, if this was the last service. */
@@ -187,7 +198,7 @@ public final class GossipRegistry implements Registry {
         return services.address(member);
     }
 
-    private synchronized Cluster join() {
+    synchronized Cluster join() {
         return joined().cluster();
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.gossip.discovery;
 
 import static io.doudou.gossip.GossipOptions.SYNC_INTERVAL;
+import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -165,6 +167,30 @@ class TwoMembersTest {
         assertThat(catalogs.admit("pod0", 7)).isFalse();
         assertThat(catalogs.admit(newest, 7)).isTrue();
         assertThat(members(Bytes.of(catalogs.state("self")))).containsExactly(newest);
+    }
+
+    @Test
+    void aRegistrationWaitsUntilTheMemberHasLeftAndThenRejoins() throws Exception {
+        var registry = registry("first", 0, 0, 1);
+        var service = Service.of("usersvc", List.of(NODE));
+        registry.register(service);
+        var cluster = registry.join();
+        var leaves = new Thread(() -> registry.deregister(service));
+        var returns = new Thread(() -> registry.register(service));
+        // Leaving needs this monitor, so it stops just before it.
+        synchronized (cluster) {
+            leaves.start();
+            eventually(() -> registry.list().isEmpty());
+            returns.start();
+            eventually(() -> returns.getState() == Thread.State.BLOCKED);
+            assertThat(CompletableFuture.supplyAsync(registry::list).get(10, TimeUnit.SECONDS))
+                    .isEmpty();
+        }
+        leaves.join();
+        returns.join();
+
+        assertThat(cluster.self().isPresent()).isTrue();
+        assertThat(registry.list()).containsExactly("usersvc");
     }
 
     @Test
