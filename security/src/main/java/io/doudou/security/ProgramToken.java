@@ -1,5 +1,7 @@
 package io.doudou.security;
 
+import io.doudou.call.CallScope;
+import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
@@ -15,7 +17,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The program's own access token, obtained with the client credentials grant (RFC 6749, 4.4) and
@@ -31,13 +38,18 @@ final class ProgramToken {
     /** A token is renewed when this fraction (one in so many) of its lifetime is left. */
     private static final int PART_LEFT = 5;
 
+    /** How long a caller waits for a token; longer than the timeouts of discovery and request. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(15);
+
     private final Endpoint endpoint;
     private final IssuerConnection connection;
     private final String authorization;
     private final Map<String, String> form;
     private final Ticker ticker;
-    private final ReentrantLock renewing = new ReentrantLock();
     private volatile @Nullable Held held;
+
+    /** The latest request for a token; all waiting callers share its result. Set under the lock. */
+    private volatile Future<String> renewal = CompletableFuture.completedFuture("");
 
     /**
      * @param form further fields of the request for a token
@@ -106,27 +118,18 @@ final class ProgramToken {
      * The value of the header {@code Authorization}.
      *
      * @throws Unreachable when there is none, because the issuer does not respond or refuses
+     * @throws Cancelled when the deadline of the current call passes first
      */
     String current() {
         var now = held;
         if (now != null && ticker.nanos() - now.renewNanos() < 0) {
             return now.authorization();
         }
-        if (now != null && ticker.nanos() - now.endNanos() < 0 && renewing.isLocked()) {
+        if (now != null && ticker.nanos() - now.endNanos() < 0 && !renewal.isDone()) {
             return now.authorization();
         }
-        renewing.lock();
         try {
-            var newer = held;
-            return newer != null && newer != now ? newer.authorization() : renewed(now);
-        } finally {
-            renewing.unlock();
-        }
-    }
-
-    private String renewed(@Nullable Held now) {
-        try {
-            return renewed();
+            return await(renewal(now));
         } catch (IOException refused) {
             if (now != null && ticker.nanos() - now.endNanos() < 0) {
                 LOG.log(
@@ -137,6 +140,42 @@ final class ProgramToken {
             }
             throw new Unreachable(
                     "this program has no token for its calls: " + refused.getMessage(), refused);
+        }
+    }
+
+    /** The pending request for a token, or a new one unless {@code old} is already replaced. */
+    private synchronized Future<String> renewal(@Nullable Held old) {
+        if (renewal.isDone()) {
+            var newer = held;
+            if (newer != null && newer != old) {
+                return CompletableFuture.completedFuture(newer.authorization());
+            }
+            var request = new FutureTask<>(this::renewed);
+            // A platform thread: a virtual one would run on the event loop of the first caller.
+            Thread.ofPlatform().daemon().name("doudou-login-token").start(request);
+            renewal = request;
+        }
+        return renewal;
+    }
+
+    private String await(Future<String> request) throws IOException {
+        var limit = CallScope.current().remaining(ticker, WAIT_MAX);
+        try {
+            return request.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            if (limit.compareTo(WAIT_MAX) < 0) {
+                throw new Cancelled("the deadline passed while waiting for a token", late);
+            }
+            throw new IOException("the issuer is slow to respond", late);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new Cancelled("interrupted while waiting for a token", stopped);
+        } catch (ExecutionException failed) {
+            switch (failed.getCause()) {
+                case IOException refused -> throw refused;
+                case RuntimeException defect -> throw defect;
+                case null, default -> throw new IllegalStateException(failed);
+            }
         }
     }
 

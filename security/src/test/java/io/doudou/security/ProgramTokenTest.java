@@ -1,8 +1,14 @@
 package io.doudou.security;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.doudou.call.CallScope;
+import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unreachable;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.testkit.TokenIssuer;
@@ -11,9 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLContext;
 
@@ -61,6 +72,48 @@ class ProgramTokenTest {
                 .hasMessageNotContaining("secret");
         issuer.comeBack();
         assertThat(token.current()).isNotEqualTo(first);
+    }
+
+    @Test
+    void callersShareOneRequestToAHangingIssuer() throws Exception {
+        var requests = new AtomicInteger();
+        var timeout = new CompletableFuture<Boolean>();
+        var hanging = hanging(requests, timeout);
+        var calls = List.of(new FutureTask<>(hanging::current), new FutureTask<>(hanging::current));
+        for (var call : calls) {
+            var caller = Thread.ofPlatform().daemon().start(call);
+            eventually(() -> caller.getState().name().endsWith("WAITING"));
+        }
+
+        timeout.complete(true);
+
+        for (var call : calls) {
+            assertThatThrownBy(call::get).hasCauseInstanceOf(Unreachable.class);
+        }
+        assertThat(requests).hasValue(1);
+    }
+
+    @Test
+    void aCallerWaitsForTheIssuerOnlyUntilItsDeadline() throws Exception {
+        var timeout = new CompletableFuture<Boolean>().completeOnTimeout(true, 10, SECONDS);
+        var hanging = hanging(new AtomicInteger(), timeout);
+        var scope = CallScope.NONE.within(Duration.ofMillis(1), time);
+
+        assertThatThrownBy(() -> scope.call(hanging::current)).isInstanceOf(Cancelled.class);
+        assertThat(timeout.complete(true)).as("the issuer still hangs").isTrue();
+    }
+
+    /** A token whose requests hang until the timeout, and then fail. */
+    private ProgramToken hanging(AtomicInteger requests, CompletableFuture<Boolean> timeout)
+            throws NoSuchAlgorithmException {
+        ProgramToken.Endpoint endpoint =
+                () -> {
+                    requests.incrementAndGet();
+                    timeout.join();
+                    throw new IOException("timed out");
+                };
+        var connection = new IssuerConnection(SSLContext.getDefault());
+        return new ProgramToken(endpoint, connection, "cron", "secret", Map.of(), time);
     }
 
     @Test
