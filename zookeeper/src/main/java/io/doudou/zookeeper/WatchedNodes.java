@@ -121,8 +121,17 @@ final class WatchedNodes implements LeasedRegistry.Reader {
                     }
                 }
                 case NodeDataChanged -> readValue(child(event.getPath()));
+                case NodeDeleted -> deleted(event.getPath());
                 default -> readChildren();
             }
+        }
+
+        /** The znode may exist again by now, with another value and without a watch. */
+        private void deleted(String znode) {
+            if (!znode.equals(path)) {
+                found.remove(child(znode));
+            }
+            readChildren();
         }
 
         private String child(String changed) {

@@ -119,6 +119,33 @@ class ZooKeeperFaultsTest {
     }
 
     @Test
+    @Timeout(20)
+    void aNodeThatIsDeletedAndCreatedAtOnceIsReadAndWatchedAgain() throws Exception {
+        try (var registry = open(settings());
+                var watch = registry.watch("users");
+                var other = new Session(settings(), Duration.ofSeconds(6))) {
+            var path = "/micro-registry/users/users-go";
+            other.send(client -> client.create().creatingParentsIfNeeded().forPath(path, at(4000)));
+            seen(watch, 1);
+
+            other.send(
+                    client -> {
+                        var delete = client.transactionOp().delete().forPath(path);
+                        var create = client.transactionOp().create().forPath(path, at(4001));
+                        return client.transaction().forOperations(delete, create);
+                    });
+            seen(watch, found -> found.toString().contains(":4001"));
+
+            other.send(client -> client.setData().forPath(path, at(4002)));
+            seen(watch, found -> found.toString().contains(":4002"));
+        }
+    }
+
+    private static byte[] at(int port) {
+        return OF_GO.replace("4000", "" + port).getBytes(UTF_8);
+    }
+
+    @Test
     void aWrongPasswordEndsTheStartAndNamesTheSetting() {
         var login =
                 settings()
