@@ -103,7 +103,8 @@ final class CheckRun {
             return new CheckResult(check, "", since());
         } catch (Throwable failure) {
             var message = failure.getMessage();
-            return down(message == null ? failure.getClass().getName() : message);
+            return down(
+                    message == null || message.isBlank() ? failure.getClass().getName() : message);
         }
     }
 

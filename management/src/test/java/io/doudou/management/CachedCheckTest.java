@@ -15,6 +15,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 class CachedCheckTest {
 
     @Test
+    void aFailureWithAnEmptyMessageIsDown() throws Exception {
+        CheckRun.Body body =
+                () -> {
+                    throw new IllegalStateException("");
+                };
+        var check = new CachedCheck(Check.ping("db", () -> {}), body, Ticker.system());
+
+        var result = check.begun().await();
+
+        assertThat(result.isUp()).isFalse();
+        assertThat(result.problem()).isEqualTo("java.lang.IllegalStateException");
+    }
+
+    @Test
     void concurrentCallersShareOneRun() throws Exception {
         var runs = new AtomicInteger();
         var released = new CountDownLatch(1);
