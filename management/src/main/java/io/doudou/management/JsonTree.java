@@ -102,6 +102,8 @@ final class JsonTree {
             }
             case String text -> out.writeString(text);
             case Boolean flag -> out.writeBoolean(flag);
+            // JSON has neither NaN nor infinities.
+            case Double number when !Double.isFinite(number) -> out.writeNull();
             case Number number -> out.writeNumber(number.toString());
             case null -> out.writeNull();
             default -> throw new IllegalArgumentException("no JSON: " + value.getClass());

@@ -148,6 +148,7 @@ function summarise(state) {
 
 function number(figure) {
   const value = figure.value;
+  if (value === null) return "unknown";
   if (figure.name.endsWith("_seconds")) return `${(value * 1000).toFixed(1)} ms`;
   return Number(value).toLocaleString("en");
 }

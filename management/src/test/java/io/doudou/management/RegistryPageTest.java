@@ -20,7 +20,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Tests the registry's JSON and event endpoints over real connections. */
@@ -31,6 +33,16 @@ class RegistryPageTest {
             Path.of("src/test/resources/io/doudou/management/registry.json");
 
     private final StagedRoster roster = new StagedRoster();
+
+    @Test
+    void aMetricThatJsonCannotExpressIsNull() {
+        for (var value : List.of(Double.NaN, Double.POSITIVE_INFINITY)) {
+            var figures = List.of(Figure.gauge("age_seconds", "Age.", value));
+            var snapshot = new RegistrySnapshot(Instant.EPOCH, List.of(), figures);
+
+            assertThat(JsonTree.write(snapshot.tree())).contains("\"value\":null");
+        }
+    }
 
     @Test
     void programsReadAllThatThePageShows() throws Exception {
