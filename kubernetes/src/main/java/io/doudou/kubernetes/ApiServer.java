@@ -120,18 +120,19 @@ final class ApiServer implements AutoCloseable {
     /**
      * Streams the changes after a resource version, until the watch ends or the connection breaks.
      *
+     * @param accepted called when the server has accepted the watch, before the first event
      * @param event called with the JSON of each event, in order
      * @throws Gone when the version has expired
      * @throws Unreachable when the server does not respond or refuses, with the reason
      */
-    void watch(String version, Consumer<String> event) throws Gone {
+    void watch(String version, Runnable accepted, Consumer<String> event) throws Gone {
         var query =
                 "?watch=1&allowWatchBookmarks=true&timeoutSeconds=%d&resourceVersion=%s"
                         .formatted(watch.toSeconds(), version);
         var limit = watch.plus(timeout);
         var isBegun = new AtomicBoolean();
         try {
-            var lines = lines(event, isBegun);
+            var lines = lines(accepted, event, isBegun);
             var response = server.send(request(query), lines, limit);
             if (response.statusCode() == GONE) {
                 throw new Gone();
@@ -155,12 +156,15 @@ final class ApiServer implements AutoCloseable {
     }
 
     /** Returns the body of an error response; otherwise streams the lines and returns "". */
-    private static BodyHandler<String> lines(Consumer<String> event, AtomicBoolean isBegun) {
+    private static BodyHandler<String> lines(
+            Runnable accepted, Consumer<String> event, AtomicBoolean isBegun) {
         return head -> {
             isBegun.set(head.statusCode() == OK);
-            return isBegun.get()
-                    ? BodySubscribers.fromLineSubscriber(new Lines(event), done -> "", UTF_8, "\n")
-                    : BodySubscribers.ofString(UTF_8);
+            if (!isBegun.get()) {
+                return BodySubscribers.ofString(UTF_8);
+            }
+            accepted.run();
+            return BodySubscribers.fromLineSubscriber(new Lines(event), done -> "", UTF_8, "\n");
         };
     }
 

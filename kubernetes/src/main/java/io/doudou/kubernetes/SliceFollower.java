@@ -65,8 +65,8 @@ final class SliceFollower implements AutoCloseable {
     private volatile boolean isKnown;
     private volatile boolean isClosed;
 
-    /** Only the worker uses this. */
-    private boolean isFailing;
+    /** Set by the worker, and cleared by the HTTP client's thread while the worker waits for it. */
+    private volatile boolean isFailing;
 
     SliceFollower(ApiServer server, View view, Ticker ticker, Workers workers) {
         this.server = server;
@@ -101,9 +101,8 @@ final class SliceFollower implements AutoCloseable {
     private void follow() throws InterruptedException {
         try {
             listOnce();
-            recovered();
             view.checked();
-            server.watch(version(), this::received);
+            server.watch(version(), this::recovered, this::received);
             ticker.sleep(PAUSE);
         } catch (Gone tooOld) {
             listAgain();

@@ -1,5 +1,7 @@
 package io.doudou.kubernetes;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -89,6 +92,33 @@ class KubernetesRegistryServerTest {
             api.add(orders("b"));
             until(watch, "a", "b");
         }
+    }
+
+    @Test
+    void anOutageEndsOnlyWhenTheServerAcceptsAWatch() throws Exception {
+        var ticker = new ManualTicker();
+        try (var log = new LogLines(SliceFollower.class);
+                var own = new KubernetesRegistry(api.settings(), ticker)) {
+            assertThat(own.lookup("orders")).isEmpty();
+            api.awaitWatches(1);
+            api.answer(403);
+            advanceUntil(ticker, () -> api.refusals() >= 3);
+            assertThat(log.with("responds again")).isEmpty();
+            assertThat(own.workers()).anyMatch(worker -> worker.failingSince().isPresent());
+
+            api.answer(200);
+
+            advanceUntil(ticker, () -> !log.with("responds again").isEmpty());
+            eventually(() -> own.workers().stream().allMatch(it -> it.failingSince().isEmpty()));
+        }
+    }
+
+    private static void advanceUntil(ManualTicker ticker, BooleanSupplier condition) {
+        eventually(
+                () -> {
+                    ticker.advance(Duration.ofSeconds(1));
+                    return condition.getAsBoolean();
+                });
     }
 
     @Test

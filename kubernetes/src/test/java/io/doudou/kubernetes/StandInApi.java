@@ -161,6 +161,10 @@ final class StandInApi implements AutoCloseable {
         return lists;
     }
 
+    synchronized int refusals() {
+        return refusals;
+    }
+
     /** Blocks until this many watches have begun in total. */
     synchronized void awaitWatches(int count) throws InterruptedException {
         while (watches < count) {
