@@ -31,6 +31,10 @@ public final class LoginExtension implements Extension {
     @Override
     public void extend(Application application) {
         var settings = application.settings();
+        // Before the token of the program: the first filter that sets Authorization wins.
+        if (settings.hasNameEnding(ServiceLogins.SUFFIX)) {
+            application.callFilter(new ServiceLogins(settings, Ticker.system()));
+        }
         var logins = new ArrayList<Authenticator>();
         if (!settings.get(LoginOptions.ISSUER).isEmpty()) {
             warnOfPlainText(settings.get(LoginOptions.ISSUER));
@@ -43,9 +47,6 @@ public final class LoginExtension implements Extension {
                 var own = ProgramToken.of(settings, issuer, Ticker.system());
                 application.callFilter(new ProgramCalls(settings, own));
             }
-        }
-        if (settings.hasNameEnding(ServiceLogins.SUFFIX)) {
-            application.callFilter(new ServiceLogins(settings, Ticker.system()));
         }
         var keys = Secrets.of(settings, LoginOptions.API_KEYS);
         if (!keys.isEmpty()) {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import io.doudou.app.Application;
 import io.doudou.codec.Scalar;
+import io.doudou.http.AccessOptions;
 import io.doudou.http.Call;
 import io.doudou.option.Settings;
 import io.doudou.testkit.TokenIssuer;
@@ -71,6 +72,22 @@ class ServiceLoginsTest {
     }
 
     @Test
+    void theLoginOfAServiceTakesPrecedenceOverTheTokenOfTheProgram() {
+        try (var issuer = TokenIssuer.start();
+                var caller =
+                        Application.with(
+                                settings("bearer abc")
+                                        .with(LoginOptions.ISSUER, issuer.url())
+                                        .with(LoginOptions.AUDIENCE, "shop")
+                                        .with(LoginOptions.CLIENT_ID, "cron")
+                                        .with(LoginOptions.CLIENT_SECRET, "secret")
+                                        .with(AccessOptions.FORWARD, "pets"))) {
+            callAll(caller);
+            assertThat(requests).containsExactly("/pets?id=7 Bearer abc - -");
+        }
+    }
+
+    @Test
     void aWrongSettingIsNamedWithoutItsSecret() {
         assertThatThrownBy(() -> call("barer abc"))
                 .hasMessageStartingWith("PETS_LOGIN must be one or several of: basic")
@@ -88,9 +105,13 @@ class ServiceLoginsTest {
     }
 
     private Application caller(String login) {
+        return Application.with(settings(login));
+    }
+
+    private Settings settings(String login) {
         var address = "http://127.0.0.1:" + server.getAddress().getPort();
         var settings = Map.of("PETS", address, "PETS_LOGIN", login);
-        return Application.with(Settings.load(new String[0], settings, Path.of("")));
+        return Settings.load(new String[0], settings, Path.of(""));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
