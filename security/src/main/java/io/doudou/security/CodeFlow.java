@@ -125,9 +125,7 @@ final class CodeFlow {
                                     return attempt.seal(kept);
                                 })
                         .orElseThrow();
-        var separator = page.contains("?") ? "&" : "?";
-        return new Departure(
-                page + separator + IssuerConnection.encoded(asked), attempt.set(request, value));
+        return new Departure(IssuerConnection.withQuery(page, asked), attempt.set(request, value));
     }
 
     /** The requested page. Leading slashes are collapsed, because {@code //} names another host. */

@@ -64,7 +64,12 @@ final class IssuerConnection {
         return exchange(connection, address, bytes);
     }
 
-    static String encoded(Map<String, String> form) {
+    /** Adds parameters to an endpoint, which may have a query already (RFC 6749, 3.1). */
+    static String withQuery(String endpoint, Map<String, String> parameters) {
+        return endpoint + (endpoint.contains("?") ? "&" : "?") + encoded(parameters);
+    }
+
+    private static String encoded(Map<String, String> form) {
         return form.entrySet().stream()
                 .map(field -> encoded(field.getKey()) + "=" + encoded(field.getValue()))
                 .collect(Collectors.joining("&"));

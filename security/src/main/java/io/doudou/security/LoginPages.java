@@ -87,7 +87,7 @@ public final class LoginPages implements Surface {
                             settings.get(LoginOptions.CLIENT_ID),
                             "post_logout_redirect_uri",
                             request.origin().orElse("") + home);
-            return issuer.endpoint("end_session_endpoint") + "?" + IssuerConnection.encoded(form);
+            return IssuerConnection.withQuery(issuer.endpoint("end_session_endpoint"), form);
         } catch (IOException unknown) {
             LOG.log(Level.DEBUG, "cannot end the session at the issuer: {0}", unknown.getMessage());
             return home;

@@ -117,6 +117,15 @@ class BrowserTest {
     }
 
     @Test
+    void anEndpointOfTheIssuerKeepsItsOwnQuery() {
+        var form = Map.of("client_id", "a b");
+
+        assertThat(IssuerConnection.withQuery("/out", form)).isEqualTo("/out?client_id=a+b");
+        assertThat(IssuerConnection.withQuery("/out?p=1", form))
+                .isEqualTo("/out?p=1&client_id=a+b");
+    }
+
+    @Test
     void aTamperedCookieIsIgnored() throws Exception {
         open("/greet?times=1");
         var cookie =
