@@ -63,9 +63,7 @@ public final class ClusterBuilder {
      */
     public Cluster start() {
         var config = new ClusterConfig(settings);
-        var loop = new ClusterLoop(ticker);
-        var sockets = Sockets.bind(config.family(), config.bind(), config.port());
-        var cluster = start(config, loop, sockets);
+        var cluster = open(config);
         if (config.seeds().isEmpty()) {
             return cluster;
         }
@@ -78,6 +76,21 @@ public final class ClusterBuilder {
                             .formatted(config.joinTimeout()));
         }
         return cluster;
+    }
+
+    private Cluster open(ClusterConfig config) {
+        var loop = new ClusterLoop(ticker);
+        Sockets sockets = null;
+        try {
+            sockets = Sockets.bind(config.family(), config.bind(), config.port());
+            return start(config, loop, sockets);
+        } catch (RuntimeException failed) {
+            if (sockets != null) {
+                sockets.close();
+            }
+            loop.closeSelector();
+            throw failed;
+        }
     }
 
     private Cluster start(ClusterConfig config, ClusterLoop loop, Sockets sockets) {

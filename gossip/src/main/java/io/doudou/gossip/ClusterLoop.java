@@ -214,7 +214,8 @@ final class ClusterLoop implements Executor {
         }
     }
 
-    private void closeSelector() {
+    /** Also for a loop that never ran, because its member could not start. */
+    void closeSelector() {
         try {
             selector.close();
         } catch (IOException gone) {

@@ -17,8 +17,11 @@ import io.doudou.testkit.LogLines;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -133,6 +136,36 @@ class ClusterTest {
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("cannot listen on 127.0.0.1, port " + port)
                 .hasMessageContaining("GDD_MEM_PORT");
+    }
+
+    @Test
+    void aFailedStartFreesItsPort() {
+        var settings = named("first").with(GossipOptions.PORT, FreePort.find());
+        assertThatThrownBy(() -> Cluster.with(settings).meta(Bytes.of(new byte[513])).start())
+                .isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(start(settings).members()).hasSize(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFailedStartLeavesNoOpenFile() throws Exception {
+        var port = start(named("first")).self().address().port();
+        var taken = named("second").with(GossipOptions.PORT, port);
+        var attempts = 50;
+        var before = openFiles();
+
+        for (int i = 0; i < attempts; i++) {
+            assertThatThrownBy(() -> start(taken)).isInstanceOf(UncheckedIOException.class);
+        }
+
+        assertThat(openFiles() - before).isLessThan(attempts);
+    }
+
+    private static long openFiles() throws IOException {
+        try (var files = Files.list(Path.of("/proc/self/fd"))) {
+            return files.count();
+        }
     }
 
     @Test
