@@ -132,7 +132,9 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
 
     long nextWakeNanos() {
         return Math.min(
-                membership.nextWakeNanos(),
+                Math.min(
+                        membership.nextWakeNanos(),
+                        memory == null ? Long.MAX_VALUE : memory.nextWakeNanos()),
                 Math.min(connections.earliestNanos(), seeds.nextWakeNanos()));
     }
 
@@ -142,6 +144,9 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
             membership.wake(nowNanos);
         }
         seeds.wake(nowNanos, isAlone());
+        if (memory != null) {
+            memory.wake(nowNanos);
+        }
     }
 
     void turnEnds() {

@@ -25,6 +25,7 @@ final class MemberMemory {
     private final ClusterLog log;
     private final Ticker ticker;
     private List<String> written = List.of();
+    private List<String> latest = List.of();
     private long notBeforeNanos;
 
     MemberMemory(Path file, ClusterLog log, Ticker ticker) {
@@ -49,18 +50,31 @@ final class MemberMemory {
     }
 
     /**
-     * Writes these addresses, unless there are none or the last write is within {@link #PAUSE}.
+     * Writes these addresses, unless there are none; within {@link #PAUSE} of the last write,
+     * {@link #wake} does it later.
      *
      * @param addresses of all other present members
      */
     void keep(List<String> addresses) {
-        var now = addresses.stream().sorted().limit(MEMBERS_MAX).toList();
-        if (now.isEmpty() || now.equals(written) || ticker.nanos() - notBeforeNanos < 0) {
-            return;
+        if (!addresses.isEmpty()) {
+            latest = addresses.stream().sorted().limit(MEMBERS_MAX).toList();
+            wake(ticker.nanos());
         }
-        written = now;
-        notBeforeNanos = ticker.nanos() + PAUSE.toNanos();
-        Thread.startVirtualThread(() -> write(now));
+    }
+
+    /** When to call {@link #wake} next; {@link Long#MAX_VALUE} for never. */
+    long nextWakeNanos() {
+        return latest.equals(written) ? Long.MAX_VALUE : notBeforeNanos;
+    }
+
+    /** Writes the latest addresses, if they are new and the pause is over. */
+    void wake(long nowNanos) {
+        if (nextWakeNanos() <= nowNanos) {
+            var lines = latest;
+            written = lines;
+            notBeforeNanos = nowNanos + PAUSE.toNanos();
+            Thread.startVirtualThread(() -> write(lines));
+        }
     }
 
     private synchronized void write(List<String> lines) {

@@ -1,5 +1,7 @@
 package io.doudou.gossip;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +15,7 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.MachineName;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.LogLines;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -289,6 +292,26 @@ class ClusterTest {
                 .filteredOn(member -> member.status() == Status.ALIVE)
                 .extracting(Member::name)
                 .contains("stays");
+    }
+
+    @Test
+    void aBurstOfJoinsIsSavedAfterThePause(@TempDir Path folder) throws Exception {
+        var file = folder.resolve("members");
+        var ticker = new ManualTicker();
+        var settings = named("node").with(GossipOptions.MEMORY, file.toString());
+        var node = Cluster.with(settings).ticker(ticker).start();
+        started.add(node);
+        var first = start(seeded("first", node));
+        eventually(() -> Files.exists(file));
+        var second = start(seeded("second", node));
+        eventually(() -> node.members().size() == 3);
+
+        ticker.advance(Duration.ofSeconds(2));
+        // Wakes the event loop, which does not notice that this clock has moved.
+        node.stats();
+
+        eventually(SOON, () -> Files.readAllLines(file).size() == 2);
+        assertThat(Files.readAllLines(file)).containsExactlyInAnyOrder(text(first), text(second));
     }
 
     @Test
