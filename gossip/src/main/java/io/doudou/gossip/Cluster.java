@@ -122,7 +122,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Changes the metadata of this node, and sends them to all members.
+     * Changes the metadata of this node, and sends them to all members; after {@link #leave}, only
+     * with {@link #rejoin}.
      *
      * @throws IllegalArgumentException over {@link Identity#META_BYTES_MAX}
      */

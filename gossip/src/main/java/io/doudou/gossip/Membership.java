@@ -247,7 +247,8 @@ public final class Membership {
     }
 
     /**
-     * Changes the metadata of this node, and sends them to all members.
+     * Changes the metadata of this node, and sends them to all members; after {@link #leave}, only
+     * with {@link #rejoin}.
      *
      * @throws IllegalArgumentException over {@link Identity#META_BYTES_MAX}
      */
@@ -256,10 +257,15 @@ public final class Membership {
             throw new IllegalArgumentException(
                     "metadata of " + meta.length() + " bytes is over " + Identity.META_BYTES_MAX);
         }
-        var next = own(rules.own().incarnation() + 1, meta);
+        var own = rules.own();
+        var next = own(own.incarnation() + 1, meta);
         requireFits(next);
-        rules.announce(nowNanos, next);
-        gossip.wanted(nowNanos);
+        if (rules.isLeaving()) {
+            table.describe(own, own(own.incarnation(), meta));
+        } else {
+            rules.announce(nowNanos, next);
+            gossip.wanted(nowNanos);
+        }
     }
 
     /**

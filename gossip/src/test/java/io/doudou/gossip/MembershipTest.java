@@ -302,6 +302,21 @@ class MembershipTest {
     }
 
     @Test
+    void newMetadataOfAMemberThatLeftWaitForItsRejoin() {
+        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.alpha.leave(rig.now);
+        rig.alpha.updateMeta(rig.now, Bytes.of("new"));
+        rig.run(Duration.ofSeconds(1), false);
+        assertThat(rig.alpha.self().status()).isEqualTo(Status.LEFT);
+        assertThat(rig.sent(Alive.class)).isEmpty();
+
+        rig.alpha.rejoin(rig.now);
+        rig.run(Duration.ofSeconds(1), false);
+
+        assertThat(rig.sent(Alive.class).getLast().meta()).isEqualTo(Bytes.of("new"));
+    }
+
+    @Test
     void aMemberThatLeftMayRejoin() {
         var rig = new Rig(Profile.STANDARD).with("beta");
         rig.alpha.leave(rig.now);
