@@ -57,8 +57,8 @@ final class FollowedName implements AutoCloseable {
 
     /**
      * @param refresh the minimum time between two queries
-     * @param whenUnused called when no watch or look-up needs the service; closes this unless it
-     *     was used again meanwhile
+     * @param whenUnused called when the service may no longer be needed; closes this if {@link
+     *     #isUnused} confirms it
      */
     FollowedName(
             ServiceRecords records,
@@ -93,10 +93,16 @@ final class FollowedName implements AutoCloseable {
     }
 
     private List<Service> first() {
-        var found = records.find(name);
-        received(found);
-        worker.start();
-        return found.services();
+        try {
+            var found = records.find(name);
+            received(found);
+            worker.start();
+            return found.services();
+        } catch (RuntimeException failed) {
+            // The worker may never start, so nothing else would free the place in the cache.
+            whenUnused.accept(this);
+            throw failed;
+        }
     }
 
     /** The cached nodes, without a query. */
@@ -146,7 +152,8 @@ final class FollowedName implements AutoCloseable {
     }
 
     synchronized boolean isUnused() {
-        return !isOwn && watches.isEmpty() && ticker.nanos() - usedNanos > UNUSED.toNanos();
+        var isWorthKeeping = newest != null && ticker.nanos() - usedNanos <= UNUSED.toNanos();
+        return !isOwn && watches.isEmpty() && !isWorthKeeping;
     }
 
     private synchronized void received(Found found) {

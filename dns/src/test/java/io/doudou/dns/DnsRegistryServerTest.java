@@ -9,6 +9,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
+import io.doudou.task.Workers;
 import io.doudou.testkit.LogLines;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.Type;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -197,6 +199,28 @@ class DnsRegistryServerTest {
             assertThatThrownBy(() -> registry.lookup("orders"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("says REFUSED");
+        }
+    }
+
+    @Test
+    void aNameWhoseFirstLookUpFailsGivesUpItsPlaceInTheCache() {
+        var ticker = new ManualTicker();
+        var servers = new NameServers(server.settings());
+        var records = new ServiceRecords(servers, "http://{service}.example.:6060");
+        var unused = new ArrayList<FollowedName>();
+        try (var workers = new Workers(ticker);
+                var name =
+                        new FollowedName(
+                                records,
+                                "orders",
+                                Duration.ofSeconds(1),
+                                ticker,
+                                workers,
+                                unused::add)) {
+            assertThatThrownBy(name::nodes).isInstanceOf(Unreachable.class);
+
+            assertThat(unused).containsExactly(name);
+            assertThat(name.isUnused()).isTrue();
         }
     }
 
