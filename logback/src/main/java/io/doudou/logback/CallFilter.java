@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.slf4j.Marker;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,8 +21,8 @@ import java.util.List;
  */
 final class CallFilter extends TurboFilter {
 
-    private static final String REQUEST_ID = "requestId";
-    private static final List<String> OTHERS = List.of("traceId", "spanId", "caller");
+    /** The entries of the last line on this thread; all others in the MDC are the program's own. */
+    private static final ThreadLocal<@Nullable List<Written>> WRITTEN = new ThreadLocal<>();
 
     @Override
     public FilterReply decide(
@@ -38,13 +39,37 @@ final class CallFilter extends TurboFilter {
     }
 
     private static void putCall() {
-        var fields = LogLibrary.fields(CallScope.current());
-        // Clears entries left by an earlier request on this thread. Without a request id, entries
-        // with these names are the program's own.
-        if (MDC.get(REQUEST_ID) != null) {
-            MDC.remove(REQUEST_ID);
-            OTHERS.forEach(MDC::remove);
+        var earlier = WRITTEN.get();
+        if (earlier != null) {
+            earlier.forEach(Written::undo);
+            WRITTEN.remove();
         }
-        fields.forEach(MDC::put);
+        var fields = LogLibrary.fields(CallScope.current());
+        if (!fields.isEmpty()) {
+            var written = new ArrayList<Written>();
+            fields.forEach((name, value) -> written.add(new Written(name, value, MDC.get(name))));
+            fields.forEach(MDC::put);
+            WRITTEN.set(written);
+        }
+    }
+
+    /**
+     * An entry that this filter has put into the MDC.
+     *
+     * @param replaced the program's own value; null if it had none
+     */
+    private record Written(String name, String value, @Nullable String replaced) {
+
+        /** Restores the program's value, unless the program has changed the entry since. */
+        void undo() {
+            if (!value.equals(MDC.get(name))) {
+                return;
+            }
+            if (replaced == null) {
+                MDC.remove(name);
+            } else {
+                MDC.put(name, replaced);
+            }
+        }
     }
 }
