@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /**
  * Reads and writes HTTP/1.1 requests and responses (RFC 9112) on a connection dedicated to one
@@ -108,11 +109,10 @@ final class HttpMessages {
     private byte[] chunks() throws IOException {
         var body = new ByteArrayOutputStream();
         var room = new int[] {HEAD_BYTES_MAX};
-        for (var size = chunkSize(line(room)); size > 0; size = chunkSize(line(room))) {
+        for (var size = chunkSize(room); size > 0; size = chunkSize(room)) {
             read(size, body);
-            if (!line(new int[] {2}).isEmpty()) {
-                throw malformed("A chunk is longer than its size.");
-            }
+            // Only CR and LF may follow.
+            line(new int[] {2}, () -> malformed("A chunk is longer than its size."));
             room[0] = HEAD_BYTES_MAX;
         }
         while (!line(room).isEmpty()) {
@@ -121,7 +121,8 @@ final class HttpMessages {
         return taken(body);
     }
 
-    private static long chunkSize(String line) {
+    private long chunkSize(int[] room) throws IOException {
+        var line = line(room, () -> malformed("The size line of a chunk is too long."));
         var digits = line.split(";", 2)[0].strip();
         if (digits.isEmpty()
                 || digits.length() > CHUNK_DIGITS_MAX
@@ -157,8 +158,13 @@ final class HttpMessages {
         return body.toByteArray();
     }
 
-    /** The next line without its end. */
+    /** The next line of the headers or trailers. */
     private String line(int[] room) throws IOException {
+        return line(room, HttpMessages::tooLargeHead);
+    }
+
+    /** The next line without its end. */
+    private String line(int[] room, Supplier<Fault> tooLong) throws IOException {
         var line = new StringBuilder();
         while (true) {
             if (at == end) {
@@ -166,7 +172,7 @@ final class HttpMessages {
             }
             var each = (char) (buffer[at++] & 0xff);
             if (--room[0] < 0) {
-                throw tooLargeHead();
+                throw tooLong.get();
             }
             if (each == '\n') {
                 var last = line.length() - 1;
