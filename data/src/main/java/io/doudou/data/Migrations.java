@@ -79,6 +79,10 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
         }
         settings.put("flyway.locations", "classpath:db/migration");
         settings.put("flyway.connectRetries", CONNECT_RETRIES);
+        if (dialect == Dialect.SQLITE) {
+            // Lets a migration that switches foreign keys off run, outside a transaction.
+            settings.put("flyway.mixed", "true");
+        }
         return settings;
     }
 

@@ -4,13 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.data.schema.Catalog;
+import io.doudou.data.schema.Planner;
+import io.doudou.data.schema.RecordDescription;
+import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -48,6 +62,41 @@ class MigrationsTest {
                             return count.getLong(1);
                         }
                     });
+        }
+    }
+
+    @Test
+    void aMigrationThatRebuildsAnSqliteTableKeepsTheRowsThatReferToIt(@TempDir Path resources)
+            throws Exception {
+        var settings = settings(Databases.create(Dialect.SQLITE));
+        var thread = Thread.currentThread();
+        var usual = thread.getContextClassLoader();
+        try (var database = Database.of(settings);
+                var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, usual)) {
+            Tables.update(database, Book.class, Review.class);
+            var dune = BookDao.of(database).insert(Book.of("Dune", "Herbert", "12.50"));
+            var reviews = ReviewDao.of(database);
+            var review = reviews.insert(new Review(0, dune.id(), "Ada", 5, ""));
+            var folder = Files.createDirectories(resources.resolve("db/migration"));
+            Files.writeString(folder.resolve("V3__longer_titles.sql"), longerTitles(database));
+
+            thread.setContextClassLoader(loader);
+            Database.of(settings).close();
+
+            assertThat(reviews.get(review.id())).contains(review);
+            assertThat(longerTitles(database)).isEmpty();
+        } finally {
+            thread.setContextClassLoader(usual);
+        }
+    }
+
+    private static String longerTitles(Database database) throws IOException {
+        try (var file = Book.class.getResourceAsStream("Book" + RecordDescription.SUFFIX)) {
+            var json = new String(file.readAllBytes(), UTF_8).replace("100", "120");
+            var records = List.of(RecordDescription.parse(json.getBytes(UTF_8)));
+            var terms = new Planner.Terms(false, Map.of());
+            var plan = database.jdbc(each -> new Planner(Catalog.of(each), terms).plan(records));
+            return String.join(";\n", plan.sql());
         }
     }
 

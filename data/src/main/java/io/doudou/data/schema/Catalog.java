@@ -79,6 +79,10 @@ public abstract sealed class Catalog
         return !query("select 1 from " + quoted(table) + " limit 1", _ -> true).isEmpty();
     }
 
+    final boolean isInTransaction() throws SQLException {
+        return !connection.getAutoCommit();
+    }
+
     /** The quoted table name, with its schema if it has one. */
     final String quoted(String table) {
         return String.join(".", List.of(table.split("\\.")).stream().map(dialect::quoted).toList());

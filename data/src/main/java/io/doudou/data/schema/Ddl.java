@@ -165,23 +165,17 @@ final class Ddl {
         return all;
     }
 
-    /** Rebuilds a table by copying it, because SQLite cannot alter types or defaults. */
-    List<String> rebuild(TableDefinition from, TableDefinition to) {
-        var fresh = to.name() + "_new";
+    /** Creates the table {@code fresh} as {@code to} defines it, with the rows of {@code from}. */
+    List<String> copyTable(TableDefinition from, TableDefinition to, String fresh) {
         var kept =
                 to.columns().stream()
                         .map(ColumnDefinition::name)
                         .filter(column -> from.column(column).isPresent())
                         .toList();
-        var all = new ArrayList<String>();
-        all.add("create table " + name(fresh) + " " + body(to));
-        all.add(
+        return List.of(
+                "create table " + name(fresh) + " " + body(to),
                 "insert into %s (%s) select %s from %s"
                         .formatted(name(fresh), names(kept), names(kept), name(from.name())));
-        all.add(dropTable(from.name()));
-        all.add(renameTable(fresh, to.name()));
-        to.indexes().forEach(index -> all.add(createIndex(to.name(), index)));
-        return all;
     }
 
     String createIndex(String table, IndexDefinition index) {

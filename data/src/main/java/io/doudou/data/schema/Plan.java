@@ -17,7 +17,10 @@ public record Plan(List<Change> changes, List<String> left, List<String> obstacl
         obstacles = List.copyOf(obstacles);
     }
 
-    /** All statements, in order. */
+    /**
+     * All statements, in order. On SQLite, run them outside a transaction: inside one, it ignores
+     * the pragma that keeps a rebuild from deleting the rows that refer to the table.
+     */
     public List<String> sql() {
         return changes.stream().flatMap(change -> change.sql().stream()).toList();
     }

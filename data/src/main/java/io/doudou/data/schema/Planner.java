@@ -34,6 +34,12 @@ public final class Planner {
     private final List<String> left = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
 
+    /** The tables that the records' foreign keys refer to. */
+    private final List<String> referenced = new ArrayList<>();
+
+    /** The rebuilt tables that keep undeclared parts, in which a rename would leave old names. */
+    private final List<String> rebuiltWithUndeclared = new ArrayList<>();
+
     /** Creates a planner, which can be used for one plan. */
     public Planner(Catalog catalog, Terms terms) {
         this.catalog = catalog;
@@ -57,7 +63,16 @@ public final class Planner {
     /** The plan for the tables of these records; other tables stay as they are. */
     public Plan plan(List<RecordDescription> records) throws SQLException {
         for (var record : records) {
+            record.references().forEach(reference -> referenced.add(reference.table()));
+        }
+        for (var record : records) {
             plan(DesiredTable.table(catalog.dialect(), record));
+        }
+        if (!renames.isEmpty() && !rebuiltWithUndeclared.isEmpty()) {
+            obstacles.add(
+                    "rebuilding %s must keep indexes, constraints or triggers that no record"
+                                    .formatted(String.join(", ", rebuiltWithUndeclared))
+                            + " declares: apply the renames first, then change the columns");
         }
         var all = new ArrayList<>(renames);
         all.addAll(changes);
@@ -79,7 +94,7 @@ public final class Planner {
             }
         }
         if (found.isPresent()) {
-            change(renamed(found.get(), wanted), wanted);
+            change(found.get(), wanted);
         } else {
             create(wanted);
         }
@@ -151,7 +166,8 @@ public final class Planner {
                 found.hasRows());
     }
 
-    private void change(TableDefinition found, TableDefinition wanted) throws SQLException {
+    private void change(TableDefinition stored, TableDefinition wanted) throws SQLException {
+        var found = renamed(stored, wanted);
         var sketch = new TemporaryTables(catalog).of(wanted);
         if (!String.join(",", found.key()).equalsIgnoreCase(String.join(",", wanted.key()))) {
             obstacles.add(
@@ -161,8 +177,9 @@ public final class Planner {
                                     String.join(", ", found.key()),
                                     String.join(", ", wanted.key())));
         }
-        if (catalog.dialect() == Dialect.SQLITE && needsRebuild(found, sketch)) {
-            rebuild(found, wanted);
+        if (catalog instanceof SqliteCatalog sqlite && needsRebuild(found, sketch)) {
+            boolean getsReference = referenced.stream().anyMatch(wanted.name()::equalsIgnoreCase);
+            rebuild(found, wanted, new SqliteRebuild(sqlite, stored.name(), getsReference));
             return;
         }
         for (var column : wanted.columns()) {
@@ -259,20 +276,27 @@ public final class Planner {
         }
         for (var old : found.indexes()) {
             boolean isWanted =
-                    old.columns().isEmpty()
-                            || wanted.indexes().stream()
-                                    .anyMatch(
-                                            index ->
-                                                    index.doesTheSame(old)
-                                                            || index.name()
-                                                                    .equalsIgnoreCase(old.name()))
-                            || isOfForeignKey(old, found);
+                    old.columns().isEmpty() || declares(wanted, old) || isOfForeignKey(old, found);
             if (!isWanted && terms.allowDrop()) {
                 dropIndex(drops, found, old);
             } else if (!isWanted) {
                 left.add("drop the index " + old.name() + " of " + found.name());
             }
         }
+    }
+
+    private static boolean declares(TableDefinition wanted, IndexDefinition old) {
+        return wanted.indexes().stream()
+                .anyMatch(
+                        each -> each.doesTheSame(old) || each.name().equalsIgnoreCase(old.name()));
+    }
+
+    private static boolean declares(TableDefinition wanted, ForeignKeyDefinition old) {
+        return wanted.foreignKeys().stream().anyMatch(key -> key.columns().equals(old.columns()));
+    }
+
+    private static boolean declares(TableDefinition wanted, CheckDefinition old) {
+        return wanted.checks().stream().anyMatch(each -> each.name().equalsIgnoreCase(old.name()));
     }
 
     /** MySQL makes one for each foreign key. */
@@ -303,9 +327,7 @@ public final class Planner {
         }
         leaveOrDrop(
                 found.foreignKeys(),
-                old ->
-                        wanted.foreignKeys().stream()
-                                .anyMatch(key -> key.columns().equals(old.columns())),
+                old -> declares(wanted, old),
                 old -> "drop the foreign key " + old.name() + " of " + found.name(),
                 old -> ddl.dropForeignKey(found.name(), old));
     }
@@ -334,9 +356,7 @@ public final class Planner {
         }
         leaveOrDrop(
                 found.checks(),
-                old ->
-                        wanted.checks().stream()
-                                .anyMatch(check -> check.name().equalsIgnoreCase(old.name())),
+                old -> declares(wanted, old),
                 old -> "drop the check " + old.name() + " of " + found.name(),
                 old -> ddl.dropCheck(found.name(), old));
     }
@@ -396,32 +416,71 @@ public final class Planner {
                                         .isPresent());
     }
 
-    private void rebuild(TableDefinition found, TableDefinition wanted) {
+    private void rebuild(TableDefinition found, TableDefinition wanted, SqliteRebuild rebuild) {
         for (var column : wanted.columns()) {
             if (found.column(column.name()).isEmpty() && !hasValue(found, column)) {
                 return;
             }
         }
-        var columns = new ArrayList<>(wanted.columns());
-        for (var old : found.columns()) {
-            if (wanted.column(old.name()).isEmpty() && !terms.allowDrop()) {
-                columns.add(old);
-                left.add("drop the column " + old.name() + " of " + found.name());
-            }
+        if (rebuild.wouldCascade()) {
+            obstacles.add(
+                    "rebuilding %s in a transaction could delete the rows that refer to it:"
+                                    .formatted(wanted.name())
+                            + " update the tables outside of the transaction");
+            return;
         }
-        var target =
-                new TableDefinition(
-                        wanted.name(),
-                        "",
-                        columns,
-                        wanted.key(),
-                        wanted.indexes(),
-                        wanted.foreignKeys(),
-                        wanted.checks(),
-                        found.hasRows());
+        var target = withUndeclared(found, wanted);
+        if (rebuild.copiesDefinitions()
+                || !target.indexes().equals(wanted.indexes())
+                || !target.foreignKeys().equals(wanted.foreignKeys())
+                || !target.checks().equals(wanted.checks())) {
+            rebuiltWithUndeclared.add(wanted.name());
+        }
         changes.add(
                 new Change(
                         "rebuild the table " + wanted.name() + " with changed columns",
-                        ddl.rebuild(found, target)));
+                        rebuild.sql(found, target)));
+    }
+
+    /** The wanted table and, unless dropping is allowed, the parts that only the found one has. */
+    private TableDefinition withUndeclared(TableDefinition found, TableDefinition wanted) {
+        var of = " of " + found.name();
+        return new TableDefinition(
+                wanted.name(),
+                "",
+                kept(
+                        wanted.columns(),
+                        found.columns(),
+                        old -> wanted.column(old.name()).isPresent(),
+                        old -> "drop the column " + old.name() + of),
+                wanted.key(),
+                kept(
+                        wanted.indexes(),
+                        found.indexes(),
+                        old -> old.columns().isEmpty() || declares(wanted, old),
+                        old -> "drop the index " + old.name() + of),
+                kept(
+                        wanted.foreignKeys(),
+                        found.foreignKeys(),
+                        old -> declares(wanted, old),
+                        old -> "drop the foreign key " + old.name() + of),
+                kept(
+                        wanted.checks(),
+                        found.checks(),
+                        old -> declares(wanted, old),
+                        old -> "drop the check " + old.name() + of),
+                found.hasRows());
+    }
+
+    private <T> List<T> kept(
+            List<T> wanted, List<T> found, Predicate<T> isWanted, Function<T, String> words) {
+        var all = new ArrayList<>(wanted);
+        for (var old : found) {
+            if (!isWanted.test(old) && !terms.allowDrop()) {
+                all.add(old);
+                left.add(words.apply(old));
+            }
+        }
+        return all;
     }
 }

@@ -26,9 +26,25 @@ final class SqliteCatalog extends Catalog {
     /** SQLite's foreign keys have only numbers, and may omit the referenced column. */
     private static final String REFERENCES =
             """
-            select id, "from", "table", coalesce("to", 'id'), on_delete
-            from pragma_foreign_key_list(?)
+            select id, "from", "table",
+                coalesce("to", (select name from pragma_table_info(f."table") where pk = f.seq + 1), 'id'),
+                on_delete
+            from pragma_foreign_key_list(?) f
             order by id, seq
+            """;
+
+    private static final String REFERRING =
+            """
+            select 1 from sqlite_master m, pragma_foreign_key_list(m.name) f
+            where m.type = 'table' and lower(f."table") = lower(?)
+            """;
+
+    private static final String TRIGGERS_AND_SPECIAL_INDEXES =
+            """
+            select m.name, m.sql from sqlite_master m
+            where lower(m.tbl_name) = lower(?) and (m.type = 'trigger' or m.name in (
+                select l.name from pragma_index_list(m.tbl_name) l, pragma_index_xinfo(l.name) x
+                where m.sql is not null and x.key and (l.partial or x.name is null)))
             """;
 
     SqliteCatalog(Connection connection) {
@@ -90,6 +106,23 @@ final class SqliteCatalog extends Catalog {
                 name);
     }
 
+    /** Whether a foreign key refers to the table, be it one of its own. */
+    boolean isReferenced(String table) throws SQLException {
+        return !query(REFERRING, _ -> true, table).isEmpty();
+    }
+
+    boolean enforcesForeignKeys() throws SQLException {
+        return query("pragma foreign_keys", row -> row.getBoolean(1)).getFirst();
+    }
+
+    /** The triggers, partial indexes and expression indexes, which a record cannot declare. */
+    List<Definition> triggersAndSpecialIndexes(String table) throws SQLException {
+        return query(
+                TRIGGERS_AND_SPECIAL_INDEXES,
+                row -> new Definition(row.getString(1), row.getString(2)),
+                table);
+    }
+
     /** Reads the named checks. */
     static List<CheckDefinition> checks(String createTable) {
         var parts = SqlText.parts(createTable);
@@ -111,4 +144,7 @@ final class SqliteCatalog extends Catalog {
         }
         return checks;
     }
+
+    /** A trigger or index with the statement that created it. */
+    record Definition(String name, String sql) {}
 }

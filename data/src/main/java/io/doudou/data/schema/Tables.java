@@ -30,8 +30,9 @@ public final class Tables {
      * Creates and extends the tables of these records. Changes that could lose data are skipped and
      * logged.
      *
-     * @throws IllegalStateException if existing rows would lack a value, a primary key differs, or
-     *     a record was not compiled with the annotation processor
+     * @throws IllegalStateException if existing rows would lack a value, a primary key differs, a
+     *     referenced SQLite table would be rebuilt in a transaction, or a record was not compiled
+     *     with the annotation processor
      */
     public static void update(Database database, Class<?>... records) {
         update(database, Arrays.stream(records).map(Tables::describe).toList());
@@ -50,17 +51,33 @@ public final class Tables {
             throw new IllegalStateException(String.join("; ", plan.obstacles()));
         }
         for (var change : plan.changes()) {
-            for (var sql : change.sql()) {
-                try (var statement = connection.createStatement()) {
-                    statement.execute(sql);
-                }
-            }
+            apply(connection, change);
             LOG.log(Level.INFO, "database: {0}", change.words());
         }
         for (var left : plan.left()) {
             LOG.log(Level.WARNING, "database: not done, because it could lose data: {0}", left);
         }
         return plan.changes().size();
+    }
+
+    private static void apply(Connection connection, Change change) throws SQLException {
+        try {
+            for (var sql : change.sql()) {
+                execute(connection, sql);
+            }
+        } catch (SQLException failure) {
+            // The connection must not return to the pool with its foreign keys switched off.
+            if (change.sql().contains(SqliteRebuild.ENFORCE_FOREIGN_KEYS)) {
+                execute(connection, SqliteRebuild.ENFORCE_FOREIGN_KEYS);
+            }
+            throw failure;
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     /** Loads the description that was generated next to the class. */

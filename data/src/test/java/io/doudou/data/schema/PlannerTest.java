@@ -8,6 +8,7 @@ import io.doudou.data.Dialect;
 import io.doudou.data.Loan;
 import io.doudou.data.Word;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -98,6 +99,85 @@ class PlannerTest {
                 assertThat(plan.left()).anyMatch(left -> left.contains("name"));
             }
         }
+    }
+
+    private static final String PARENT =
+            """
+            {"record": "shop.Item", "name": "item", "columns": [
+              {"name": "id", "kind": "LONG", "key": true},
+              {"name": "name", "kind": "STRING", "length": 80}]}
+            """;
+
+    private static final String CHILD =
+            "create table part (item integer references item (id) on delete cascade)";
+
+    @Test
+    void aRebuiltSqliteTableKeepsTheRowsThatReferToIt() throws Exception {
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.SQLITE))) {
+            execute(connection, plan(connection, PARENT.replace("80", "50"), false));
+            execute(connection, CHILD);
+            execute(connection, "insert into item values (1, 'a')");
+            execute(connection, "insert into part values (1)");
+
+            connection.setAutoCommit(false);
+            var inTransaction = plan(connection, PARENT, false);
+            connection.setAutoCommit(true);
+            execute(connection, plan(connection, PARENT, false));
+
+            assertThat(texts(connection, "select item from part")).containsExactly("1");
+            assertThat(plan(connection, PARENT, false)).isEqualTo(NOTHING);
+            assertThat(inTransaction.changes()).isEmpty();
+            assertThat(inTransaction.obstacles()).singleElement().asString().contains("outside");
+            execute(connection, "delete from item");
+            assertThat(texts(connection, "select item from part")).isEmpty();
+        }
+    }
+
+    @Test
+    void aRebuiltSqliteTableKeepsWhatItsRecordDoesNotDeclare() throws Exception {
+        var names = "select name from sqlite_master where tbl_name = 'item' and type <> 'table'";
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.SQLITE))) {
+            for (var sql :
+                    List.of(
+                            "create table word (text varchar(50) primary key)",
+                            "create table item (id bigint not null primary key, name varchar(50)"
+                                    + " unique references word, constraint named check (id > 0))",
+                            "create index plain on item (name desc, id)",
+                            "create index lowered on item (lower(name))",
+                            "create trigger noted after insert on item begin select 1; end")) {
+                execute(connection, sql);
+            }
+            var plan = plan(connection, PARENT, false);
+            execute(connection, plan);
+            assertThat(texts(connection, names))
+                    .contains("plain", "lowered", "noted", "autoindex_item_2");
+            assertThat(plan.left()).hasSize(4);
+            var item = Catalog.of(connection).read("item").orElseThrow();
+            assertThat(item.checks()).containsExactly(new CheckDefinition("named", "id > 0"));
+            assertThat(item.foreignKeys().getFirst().referenced()).containsExactly("text");
+
+            execute(connection, "create view items as select name from item");
+            execute(connection, plan(connection, PARENT.replace("80", "90"), true));
+            assertThat(texts(connection, names))
+                    .contains("lowered", "noted")
+                    .doesNotContain("plain");
+            assertThat(texts(connection, "select name from items")).isEmpty();
+        }
+    }
+
+    @Test
+    void undeclaredPartsOfAnSqliteTableAreNotRebuiltTogetherWithARename() throws Exception {
+        var old = PARENT.replace("\"name\", \"kind", "\"note\", \"kind");
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.SQLITE))) {
+            execute(connection, plan(connection, old, false));
+            execute(connection, "create index lowered on item (lower(note))");
+            var plan = plan(connection, old.replace("note", "remark").replace("80", "90"), false);
+            assertThat(plan.obstacles()).singleElement().asString().contains("renames first");
+        }
+    }
+
+    private static List<String> texts(Connection connection, String query) throws SQLException {
+        return Catalog.of(connection).query(query, row -> row.getString(1));
     }
 
     /** Only MySQL and MariaDB have the constants in the type; elsewhere there is nothing to do. */
