@@ -126,11 +126,12 @@ final class TableSql {
      * Inserts a row, or updates the one that matches in the columns {@code same}.
      *
      * @param same the key, or a unique column
-     * @param changed the columns to update in an existing row
+     * @param changed the columns to update in an existing row, whose version is always incremented
      */
     Statement upsert(boolean hasKey, List<Column<?>> same, List<Column<?>> changed) {
         var set =
-                changed.stream()
+                columns.stream()
+                        .filter(each -> changed.contains(each) || each.is(Trait.VERSION))
                         .filter(each -> !same.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .map(this::newValue)

@@ -208,6 +208,13 @@ class DaoTest {
     }
 
     @Test
+    void anUpsertOfSomeColumnsCountsTheVersion() {
+        var dune = books.insert(Book.of("Dune", "Herbert", "12.50"));
+        assertThat(books.upsertPresent(dune.withTitle("Dune Messiah")).version()).isOne();
+        assertThatExceptionOfType(StaleRow.class).isThrownBy(() -> books.update(dune));
+    }
+
+    @Test
     void manyRowsAreChangedByACondition() {
         books.insertAll(
                 List.of(
