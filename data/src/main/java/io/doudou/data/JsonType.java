@@ -18,6 +18,9 @@ import java.sql.Types;
 /** Stores records, lists and maps as JSON: in the database's JSON type, or else as text. */
 final class JsonType<T> extends ColumnType<T> {
 
+    /** How the problem with an unknown enum constant begins. */
+    private static final String UNKNOWN_CONSTANT = "must be one of ";
+
     private final Class<? super T> type;
     private final JsonCodec<T> codec;
 
@@ -37,16 +40,27 @@ final class JsonType<T> extends ColumnType<T> {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
+    /**
+     * Constraints are for requests, and a stored value may break them: a {@code @Future} date
+     * passes. Such a document is read as a response is, without constraints. That would silently
+     * drop an unknown enum constant, which therefore remains an error.
+     */
     private T read(byte[] json) throws SQLException {
         var problems = new Problems();
         var value = JsonReader.read(json, "the document", codec, problems);
-        if (!problems.list().isEmpty()) {
-            var first = problems.list().getFirst();
-            throw new SQLException(
-                    "the column holds JSON that is not a valid %s: %s %s"
-                            .formatted(type.getSimpleName(), first.name(), first.detail()));
+        if (problems.count() == 0) {
+            return value;
         }
-        return value;
+        var ofStructure = new Problems();
+        var unchecked = JsonReader.readAnswer(json, codec, ofStructure);
+        for (var problem : problems.list()) {
+            if (ofStructure.count() > 0 || problem.detail().startsWith(UNKNOWN_CONSTANT)) {
+                throw new SQLException(
+                        "the column holds JSON that is not a valid %s: %s %s"
+                                .formatted(type.getSimpleName(), problem.name(), problem.detail()));
+            }
+        }
+        return unchecked;
     }
 
     @Override

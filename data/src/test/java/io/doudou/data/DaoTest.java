@@ -178,6 +178,21 @@ class DaoTest {
     }
 
     @Test
+    void aStoredDocumentIsReadThoughItBreaksAConstraint() {
+        Tables.update(database, Parcel.class);
+        var parcels = ParcelDao.of(database);
+        var parcel = new Parcel(1, new Parcel.Content(7, List.of(Book.Genre.CRIME)));
+        parcels.insert(parcel);
+        assertThat(parcels.get(1)).contains(parcel);
+        if (dialect == Dialect.SQLITE) {
+            database.jooq().execute("update parcel set content = replace(content, 'CRIME', 'ODE')");
+            assertThatExceptionOfType(DatabaseException.class)
+                    .isThrownBy(() -> parcels.get(1))
+                    .withMessageContaining("genres[0]");
+        }
+    }
+
+    @Test
     void aKeyMayHaveSeveralColumns() {
         var loans = LoanDao.of(database);
         loans.insert(new Loan(1, 7, 14));
