@@ -1,11 +1,13 @@
 package io.doudou.generator;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 import javax.annotation.processing.Messager;
 import javax.lang.model.AnnotatedConstruct;
 import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -74,12 +76,26 @@ final class UncheckedResults {
     }
 
     private static void add(AnnotatedConstruct annotated, Set<String> names) {
-        for (var annotation : annotated.getAnnotationMirrors()) {
-            var type = (TypeElement) annotation.getAnnotationType().asElement();
-            boolean isConstraint =
-                    type.getAnnotationMirrors().stream().anyMatch(each -> is(each, CONSTRAINT));
-            if (isConstraint && !is(annotation, NOT_NULL)) {
-                names.add(type.getSimpleName().toString());
+        annotated.getAnnotationMirrors().forEach(annotation -> add(annotation, names));
+    }
+
+    private static void add(AnnotationMirror annotation, Set<String> names) {
+        var type = (TypeElement) annotation.getAnnotationType().asElement();
+        if (type.getAnnotationMirrors().stream().noneMatch(each -> is(each, CONSTRAINT))) {
+            annotation.getElementValues().values().forEach(value -> addRepeated(value, names));
+        } else if (!is(annotation, NOT_NULL)) {
+            names.add(type.getSimpleName().toString());
+        }
+    }
+
+    /** A constraint that is used twice stands in a container annotation. */
+    private static void addRepeated(AnnotationValue value, Set<String> names) {
+        if (value.getValue() instanceof List<?> values) {
+            for (var each : values) {
+                if (each instanceof AnnotationValue held
+                        && held.getValue() instanceof AnnotationMirror annotation) {
+                    add(annotation, names);
+                }
             }
         }
     }

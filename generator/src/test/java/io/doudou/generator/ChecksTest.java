@@ -111,4 +111,68 @@ class ChecksTest {
                 .contains("Must have 10 digits.", "Must end after it begins.")
                 .doesNotContain("loan.remark;");
     }
+
+    @Test
+    void aCustomConstraintMayBeRepeated(@TempDir Path folder) throws Exception {
+        var members =
+                """
+                @Repeatable(Nots.class)
+                @Constraint(validatedBy = Check.class)
+                @interface Not {
+                    String value();
+                    String message() default "must not hold {value}";
+                    Class<?>[] groups() default {};
+                }
+                @interface Nots { Not[] value(); }
+                final class Check implements ConstraintValidator<Not, Object> {
+                    private String part;
+                    @Override public void initialize(Not not) { part = not.value(); }
+                    @Override public boolean isValid(Object value, ConstraintValidatorContext c) {
+                        return !value.toString().contains(part);
+                    }
+                }
+                @Not("3") @Not("4")
+                record Word(String text) {
+                    @Not("5") @Not("6") public String again() { return text; }
+                }
+                @Get("/") String find(@Not("1") @Not("2") String name, Word word);
+                """;
+        var small = small(folder, members);
+        assertThat(get(small, "name=a&text=b")).isEqualTo(200);
+        assertThatThrownBy(() -> get(small, "name=12&text=b"))
+                .hasMessageContainingAll("name must not hold 1", "name must not hold 2");
+        assertThatThrownBy(() -> get(small, "name=a&text=46"))
+                .hasMessageContainingAll("must not hold 4", "must not hold 6");
+    }
+
+    /** Compiles a service with these members, whose methods all return a text. */
+    private static Routes small(Path folder, String members, String... options) throws Exception {
+        var source =
+                """
+                package small;
+                import io.doudou.service.*;
+                import jakarta.validation.*;
+                import jakarta.validation.constraints.*;
+                import java.lang.annotation.Repeatable;
+                import java.util.List;
+                import org.jspecify.annotations.Nullable;
+                @Service public interface SmallService { %s }
+                """
+                        .formatted(members);
+        var file = Files.writeString(folder.resolve("SmallService.java"), source);
+        var compilation =
+                Compilation.of(Compilation.Compiler.JAVAC, List.of(file), folder, List.of(options));
+        assertThat(compilation.problems()).isEmpty();
+        var loader = compilation.load();
+        var contract = loader.loadClass("small.SmallService");
+        var service = Proxy.newProxyInstance(loader, new Class<?>[] {contract}, (_, _, _) -> "ok");
+        return ServedFixture.routes(loader, contract.getName(), service);
+    }
+
+    private static int get(Routes small, String query) throws Exception {
+        var request =
+                new Request(
+                        "GET", "", query, Map.of(), FieldList.of(), Response.NO_BODY, "", "http");
+        return small.list().getFirst().handler().handle(request).status();
+    }
 }

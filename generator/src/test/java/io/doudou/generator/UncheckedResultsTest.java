@@ -33,6 +33,7 @@ class UncheckedResultsTest {
                             @NotNull String getPlace(@Min(1) int floor);
                             @SuppressWarnings("doudou")
                             @Max(9) int getCount();
+                            @Min(1) @Min(2) int getFloor();
                         }
                         """);
 
@@ -41,6 +42,7 @@ class UncheckedResultsTest {
         assertThat(compilation.problems())
                 .filteredOn(line -> line.startsWith("LoanService.java"))
                 .satisfiesExactly(
+                        line -> assertThat(line).contains(":11 @Min on the result of getFloor"),
                         line -> assertThat(line).contains(":6 @Size on the result of getTitles"),
                         line ->
                                 assertThat(line)

@@ -69,6 +69,32 @@ final class Annotations {
         return nested;
     }
 
+    /** Replaces each container of a repeated constraint with the constraints in it. */
+    static List<AnnotationMirror> unpacked(List<? extends AnnotationMirror> annotations) {
+        var all = new ArrayList<AnnotationMirror>();
+        for (var annotation : annotations) {
+            var repeated = repeatedConstraints(annotation);
+            all.addAll(repeated.isEmpty() ? List.of(annotation) : repeated);
+        }
+        return all;
+    }
+
+    private static List<AnnotationMirror> repeatedConstraints(AnnotationMirror container) {
+        for (var member : container.getElementValues().entrySet()) {
+            if (member.getKey().getSimpleName().contentEquals("value")
+                    && member.getValue().getValue() instanceof List<?> values
+                    && !isConstraint(container)) {
+                return nested(values).stream().filter(Annotations::isConstraint).toList();
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean isConstraint(AnnotationMirror annotation) {
+        return type(annotation).getAnnotationMirrors().stream()
+                .anyMatch(each -> name(each).equals("jakarta.validation.Constraint"));
+    }
+
     /** The texts inside a member that is an array of them. */
     static List<String> texts(Object value) {
         return ((List<?>) value)

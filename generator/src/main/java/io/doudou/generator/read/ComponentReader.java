@@ -107,7 +107,9 @@ final class ComponentReader {
     /** As in Jackson, null is accepted everywhere unless a constraint requires a value. */
     private boolean isLoose(List<AnnotationMirror> present) {
         return reading.options().tolerant()
-                && present.stream().map(Annotations::name).noneMatch(GIVEN::contains);
+                && Annotations.unpacked(present).stream()
+                        .map(Annotations::name)
+                        .noneMatch(GIVEN::contains);
     }
 
     private TypeUse loosened(TypeUse use, List<AnnotationMirror> present) {

@@ -48,15 +48,14 @@ final class ConstraintReader {
 
     /** The constraints among the annotations of one use of {@code type}; each only once. */
     List<Constraint> read(List<AnnotationMirror> present, Type type, Site site) {
-        return present.stream().flatMap(each -> read(each, type, site)).distinct().toList();
+        return Annotations.unpacked(present).stream()
+                .flatMap(each -> read(each, type, site))
+                .distinct()
+                .toList();
     }
 
     private Stream<Constraint> read(AnnotationMirror annotation, Type type, Site site) {
         var name = Annotations.name(annotation);
-        if (name.startsWith(PACKAGE) && name.endsWith(".List")) {
-            var repeated = Annotations.nested(annotations.value(annotation, "value"));
-            return repeated.stream().flatMap(each -> read(each, type, site));
-        }
         if (name.startsWith(PACKAGE)) {
             return readOne(annotation, name.substring(PACKAGE.length()), type, site).stream();
         }
@@ -72,11 +71,9 @@ final class ConstraintReader {
 
     /** Reads a custom constraint: the constraints that it is composed of, and its validator. */
     private Stream<Constraint> own(AnnotationMirror annotation, Type type, Site site) {
-        var parts =
-                Annotations.type(annotation).getAnnotationMirrors().stream()
-                        .<AnnotationMirror>map(each -> each)
-                        .flatMap(each -> read(each, type, site))
-                        .toList();
+        List<AnnotationMirror> present =
+                List.copyOf(Annotations.type(annotation).getAnnotationMirrors());
+        var parts = read(present, type, site);
         var limit = own.read(annotation, type);
         if (limit.isEmpty() && parts.isEmpty()) {
             problems.add(site, unknown(Annotations.name(annotation)));

@@ -80,7 +80,7 @@ final class InvariantReader {
     /** Reads custom constraints on a record or one of its interfaces. */
     private void readAtType(TypeElement type, Site site, List<Invariant> invariants) {
         var itself = new Type.RecordRef(type.getQualifiedName().toString());
-        for (var annotation : type.getAnnotationMirrors()) {
+        for (var annotation : Annotations.unpacked(type.getAnnotationMirrors())) {
             if (isConstraint(annotation) && own.read(annotation, itself).isPresent()) {
                 var found = constraints.read(List.of(annotation), itself, site);
                 invariants.add(new Invariant("", new TypeUse(itself, false, found)));
@@ -102,7 +102,9 @@ final class InvariantReader {
     }
 
     private List<AnnotationMirror> constraintsAt(ExecutableElement method) {
-        return Annotations.ofMethod(method).stream().filter(this::isConstraint).toList();
+        return Annotations.unpacked(Annotations.ofMethod(method)).stream()
+                .filter(this::isConstraint)
+                .toList();
     }
 
     private boolean isConstraint(AnnotationMirror annotation) {
