@@ -115,6 +115,9 @@ public record DatabaseAddress(String url, String user, String password) {
     /** Without the password. */
     @Override
     public String toString() {
-        return url.replaceAll("(?<=://)[^/@]*@", "").replaceAll("[?;].*", "");
+        return url.replaceAll("[?;]\\w+=.*", "")
+                .replaceAll("(?i)(password\\d?=)[^,)]*", "$1***")
+                .replaceAll("(?<=://).*@", "")
+                .replaceAll("[?;].*", "");
     }
 }

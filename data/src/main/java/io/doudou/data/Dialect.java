@@ -34,9 +34,11 @@ public enum Dialect {
                 return dialect;
             }
         }
+        // Each driver has its own place for a password, so only the scheme is shown.
+        var scheme = url.replaceFirst("(?s)^((?:jdbc:)?(?:[\\w+-]+:)?).*", "$1...");
         throw new IllegalArgumentException(
                 "the database of \"%s\" is not supported: use an address that begins with"
-                                .formatted(url.replaceAll("(?<=:)[^:/@]*(?=@)", "***"))
+                                .formatted(scheme)
                         + " jdbc:h2:, jdbc:mariadb:, jdbc:mysql:, jdbc:postgresql: or"
                         + " jdbc:sqlite:");
     }

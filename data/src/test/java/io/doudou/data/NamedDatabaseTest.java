@@ -66,6 +66,33 @@ class NamedDatabaseTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:sqlserver://h;password=secret",
+                "jdbc:oracle:thin:scott/secret@h",
+                "postgres://ada:secret@h/shop"
+            })
+    void theErrorForAnUnsupportedAddressHasNoPassword(String url) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Dialect.ofUrl(url))
+                .withMessageContaining(url.substring(0, url.indexOf(':', 5) + 1))
+                .withMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:mysql://ada:secret/@secret@shop",
+                "jdbc:mysql://shop?password=a@secret",
+                "jdbc:mysql://(host=shop,password=secret)/db"
+            })
+    void anAddressIsPrintedWithoutItsPassword(String url) {
+        assertThat(new DatabaseAddress(url, "", "").toString())
+                .contains("shop")
+                .doesNotContain("secret");
+    }
+
     @Test
     void anUnknownNameSaysWhichSettingIsMissing() {
         assertThatIllegalArgumentException()
