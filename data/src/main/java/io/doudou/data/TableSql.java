@@ -93,7 +93,7 @@ final class TableSql {
     /** Updates these columns and the version of all rows; a condition may follow. */
     Statement updateRows(List<Column<?>> changed) {
         return new Statement(
-                "update " + table + " set " + String.join(", ", assignments(changed, columns)),
+                "update " + table + " set " + String.join(", ", assignments(changed)),
                 parameters(changed));
     }
 
@@ -111,10 +111,10 @@ final class TableSql {
         return column.type().placeholder(dialect);
     }
 
-    /** Assigns the columns {@code set}, and increments the version if it is in {@code others}. */
-    private List<String> assignments(List<Column<?>> set, List<Column<?>> others) {
+    /** Assigns the columns {@code set}, and increments the version if there is one. */
+    private List<String> assignments(List<Column<?>> set) {
         var assignments = new ArrayList<>(set.stream().map(this::equalsValue).toList());
-        for (var column : others) {
+        for (var column : columns) {
             if (column.is(Trait.VERSION)) {
                 assignments.add(quoted(column) + " = " + quoted(column) + " + 1");
             }
@@ -166,16 +166,7 @@ final class TableSql {
                         .filter(each -> !same.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED) && !each.is(Trait.VERSION))
                         .toList();
-        var assignments = assignments(set, columns);
-        if (assignments.isEmpty()) {
-            var name = quoted(same.getFirst());
-            assignments.add(name + " = " + name);
-        }
-        var bound = new ArrayList<Column<?>>(set);
-        bound.addAll(same);
-        return new Statement(
-                "update " + table + " set " + String.join(", ", assignments) + condition(same),
-                parameters(bound));
+        return updateRow(set, same);
     }
 
     /** Selects the row that matches in these columns. */
@@ -189,6 +180,14 @@ final class TableSql {
                         .filter(each -> !each.is(Trait.NOT_INSERTED))
                         .filter(chosen)
                         .toList();
+        if (set.isEmpty() && !dialect.isMySql()) {
+            // Only the first form can be repeated for several rows, and SQLite lacks it.
+            var defaults =
+                    dialect == Dialect.POSTGRES
+                            ? " (" + quoted(columns.getFirst()) + ")" + VALUES + "(default)"
+                            : " default values";
+            return new Statement("insert into " + table + defaults, parameters(set));
+        }
         var values =
                 set.stream().map(each -> each.type().placeholder(dialect)).collect(joining(", "));
         var sql = "insert into " + table + " (" + names(set) + ")" + VALUES + "(" + values + ")";
@@ -202,10 +201,18 @@ final class TableSql {
                         .filter(each -> !each.is(Trait.KEY) && !each.is(Trait.VERSION))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .toList();
-        var where = columns.stream().filter(TableSql::tellsTheRow).toList();
+        return updateRow(set, columns.stream().filter(TableSql::tellsTheRow).toList());
+    }
+
+    private Statement updateRow(List<Column<?>> set, List<Column<?>> where) {
+        var assignments = assignments(set);
+        if (assignments.isEmpty()) {
+            // SQL needs an assignment, and the caller needs to know whether the row exists.
+            var name = quoted(where.getFirst());
+            assignments.add(name + " = " + name);
+        }
         var bound = new ArrayList<Column<?>>(set);
         bound.addAll(where);
-        var assignments = assignments(set, where);
         return new Statement(
                 "update " + table + " set " + String.join(", ", assignments) + condition(where),
                 parameters(bound));

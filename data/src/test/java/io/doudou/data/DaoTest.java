@@ -30,6 +30,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -201,6 +202,23 @@ class DaoTest {
         assertThat(loans.update(new Loan(2, 7, 30))).contains(new Loan(2, 7, 30));
         assertThat(loans.delete(new LoanDao.Key(1, 7))).isTrue();
         assertThat(loans.count(noCondition())).isOne();
+    }
+
+    @Test
+    void aStatementMayHaveNothingToSet() {
+        var loans = LoanDao.of(database);
+        var loan = loans.insert(new Loan(1, 7, 14));
+        assertThat(loans.updatePresent(new Loan(1, 7, 0))).isPresent();
+        assertThat(loans.updatePresent(new Loan(2, 7, 0))).isEmpty();
+        assertThat(loans.select(noCondition())).containsExactly(loan);
+
+        Tables.update(database, Ticket.class);
+        var tickets = TicketDao.of(database);
+        var ticket = tickets.insert(new Ticket(0));
+        assertThat(tickets.update(ticket)).contains(ticket);
+        assertThat(tickets.insertAll(Collections.nCopies(51, new Ticket(0))))
+                .hasSize(51)
+                .doesNotHaveDuplicates();
     }
 
     @Test
