@@ -145,6 +145,15 @@ class ChecksTest {
                 .hasMessageContainingAll("must not hold 4", "must not hold 6");
     }
 
+    @Test
+    void aTolerantServiceTakesARecordWithoutItsObject(@TempDir Path folder) throws Exception {
+        var members = "record Note(Object content) {} String postNote(Note note);";
+        var small = small(folder, members, "-Adoudou.json=tolerant");
+        var body = new Body.Bytes("{}".getBytes(StandardCharsets.UTF_8));
+        var request = new Request("POST", "", "", Map.of(), FieldList.of(), body, "", "http");
+        assertThat(small.list().getFirst().handler().handle(request).status()).isEqualTo(200);
+    }
+
     /** Compiles a service with these members, whose methods all return a text. */
     private static Routes small(Path folder, String members, String... options) throws Exception {
         var source =

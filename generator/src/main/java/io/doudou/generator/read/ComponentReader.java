@@ -116,7 +116,7 @@ final class ComponentReader {
         boolean mayBeNull =
                 switch (use.type()) {
                     case Type.Scalar scalar -> !scalar.primitive();
-                    case Type.Reference _ -> true;
+                    case Type.Reference _, Type.Anything _ -> true;
                     default -> false;
                 };
         return mayBeNull && isLoose(present)
