@@ -154,6 +154,21 @@ class ChecksTest {
         assertThat(small.list().getFirst().handler().handle(request).status()).isEqualTo(200);
     }
 
+    @Test
+    void aListThatMayBeAbsentHasNoSizeThen(@TempDir Path folder) throws Exception {
+        var members =
+                """
+                record Filter(@Nullable String name, @Size(min = 1) List<String> kinds) {}
+                @Get("/")
+                String find(@Nullable @Size(min = 2) List<String> tags, @Nullable Filter filter);
+                """;
+        var small = small(folder, members);
+        assertThat(get(small, "")).isEqualTo(200);
+        assertThat(get(small, "tags=a&tags=b&kinds=c")).isEqualTo(200);
+        assertThatThrownBy(() -> get(small, "tags=a")).hasMessageContaining("tags must");
+        assertThatThrownBy(() -> get(small, "name=a")).hasMessageContaining("kinds must");
+    }
+
     /** Compiles a service with these members, whose methods all return a text. */
     private static Routes small(Path folder, String members, String... options) throws Exception {
         var source =

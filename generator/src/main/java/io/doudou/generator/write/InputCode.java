@@ -119,7 +119,7 @@ final class InputCode {
                 .add("$[var $L = ", local)
                 .add(given(parameter, parameter.required() && !inOptional))
                 .add(";\n$]")
-                .add(checks(parameter, local))
+                .add(checks(parameter, local, inOptional))
                 .build();
     }
 
@@ -157,7 +157,7 @@ final class InputCode {
         var code = CodeBlock.builder();
         if (!parameter.components().isEmpty() && !parameter.use().nullable()) {
             parameter.components().forEach(each -> code.add(missing(each, given)));
-        } else if (parameter.required() && !FlatValues.isMany(parameter.use())) {
+        } else if (parameter.required()) {
             var holds = CodeBlock.of("!$L || $L", given, isGiven(parameter));
             code.add(check(parameter, holds, "must be given"));
         }
@@ -253,7 +253,7 @@ final class InputCode {
     }
 
     /** Constraints of a body are checked while it is read. */
-    private CodeBlock checks(Parameter parameter, String local) {
+    private CodeBlock checks(Parameter parameter, String local, boolean inOptional) {
         var code = CodeBlock.builder();
         if (parameter.hints().isSpread() && parameter.hints().omitsNull()) {
             return textCheck(parameter);
@@ -267,20 +267,26 @@ final class InputCode {
             var holds = CodeBlock.of("$T.copyOf($L).size() == $L.size()", Set.class, value, value);
             code.add(check(parameter, holds, "must not hold an element twice"));
         }
+        boolean mayBeAbsent = use.nullable() || (inOptional && parameter.required());
         for (var constraint : use.value().constraints()) {
-            code.add(check(parameter, holds(constraint.limit(), use, value), constraint.rule()));
+            var holds = holds(constraint.limit(), use, value, mayBeAbsent);
+            code.add(check(parameter, holds, constraint.rule()));
         }
         use.element().ifPresent(element -> code.add(elementChecks(parameter, element, value)));
         return code.build();
     }
 
-    /** A multi-valued parameter is a list here, never null; a single one is null if absent. */
-    private CodeBlock holds(Limit limit, TypeUse use, CodeBlock value) {
+    /** A multi-valued parameter is a list here, empty if absent; a single one is null if absent. */
+    private CodeBlock holds(Limit limit, TypeUse use, CodeBlock value, boolean mayBeAbsent) {
         var element = use.element();
-        return element.isPresent()
-                ? limits.condition(limit, new Type.ListOf(element.get()), value)
-                : limits.condition(
-                        limit, use.value().type(), value, CodeBlock.of("$L == null", value));
+        if (element.isEmpty()) {
+            return limits.condition(
+                    limit, use.value().type(), value, CodeBlock.of("$L == null", value));
+        }
+        var list = new Type.ListOf(element.get());
+        return mayBeAbsent
+                ? limits.condition(limit, list, value, CodeBlock.of("$L.isEmpty()", value))
+                : limits.condition(limit, list, value);
     }
 
     private CodeBlock elementChecks(Parameter parameter, TypeUse element, CodeBlock list) {
