@@ -15,6 +15,7 @@ final class RowSource<R> implements Source<R> {
     private final Closing query;
     private final RowReading<R> reading;
     private boolean isOver;
+    private boolean hasFailed;
     private boolean closed;
 
     /**
@@ -38,6 +39,7 @@ final class RowSource<R> implements Source<R> {
             isOver = isOver || !row.next();
             return isOver ? null : reading.of(row);
         } catch (SQLException failure) {
+            hasFailed = true;
             throw Failures.inTransaction(failure);
         }
     }
@@ -49,7 +51,12 @@ final class RowSource<R> implements Source<R> {
             // Even a lost connection must be returned to the pool.
             try (connection) {
                 query.close();
-                connection.rollback();
+                // Under RolledBack, a rollback also undoes the writes since the stream began.
+                if (hasFailed) {
+                    connection.rollback();
+                } else {
+                    connection.commit();
+                }
             } catch (SQLException failure) {
                 throw Failures.inTransaction(failure);
             }

@@ -9,6 +9,7 @@ import io.doudou.data.schema.Tables;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each test starts with the same database content. */
@@ -49,5 +50,14 @@ class RolledBackTest {
                                         }));
         assertThat(BOOKS.count(noCondition())).isEqualTo(3);
         assertThat(BOOKS.deleteWhere(noCondition())).isEqualTo(3);
+    }
+
+    @Test
+    void closingAStreamKeepsWhatWasWrittenWhileItWasOpen() {
+        try (var all = BOOKS.stream(noCondition())) {
+            assertThat(all.next()).isNotNull();
+            BOOKS.insert(Book.of("Emma", "Austen", "9.99"));
+        }
+        assertThat(BOOKS.count(noCondition())).isEqualTo(2);
     }
 }
