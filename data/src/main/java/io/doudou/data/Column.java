@@ -133,7 +133,8 @@ public final class Column<T> {
                 checkLength(text);
             }
         } else if (value instanceof BigDecimal number) {
-            if (size.precision() > 0) {
+            // The precision of zero is 1, although it needs no digit.
+            if (size.precision() > 0 && number.signum() != 0) {
                 checkDigits(number);
             }
         } else if (value instanceof byte[] bytes) {

@@ -27,4 +27,11 @@ class ColumnTest {
         assertThatCode(() -> title.check("\ud83d\udcd6\ud83d\udcd6")).doesNotThrowAnyException();
         assertThatExceptionOfType(ValueRefused.class).isThrownBy(() -> title.check("abc"));
     }
+
+    @Test
+    void zeroFitsAColumnWithoutDigitsBeforeThePoint() {
+        var rate = Column.of("rate", ColumnTypes.DECIMAL).digits(2, 2);
+        assertThatCode(() -> rate.check(BigDecimal.ZERO)).doesNotThrowAnyException();
+        assertThatExceptionOfType(ValueRefused.class).isThrownBy(() -> rate.check(BigDecimal.ONE));
+    }
 }

@@ -169,6 +169,15 @@ class ChecksTest {
         assertThatThrownBy(() -> get(small, "name=a")).hasMessageContaining("kinds must");
     }
 
+    @Test
+    void zeroHasNoDigitBeforeThePoint(@TempDir Path folder) throws Exception {
+        var members =
+                "String getTax(@Digits(integer = 0, fraction = 2) java.math.BigDecimal rate);";
+        var small = small(folder, members);
+        assertThat(get(small, "rate=0")).isEqualTo(200);
+        assertThatThrownBy(() -> get(small, "rate=1")).hasMessageContaining("rate must");
+    }
+
     /** Compiles a service with these members, whose methods all return a text. */
     private static Routes small(Path folder, String members, String... options) throws Exception {
         var source =

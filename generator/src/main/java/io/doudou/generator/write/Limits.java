@@ -203,8 +203,13 @@ final class Limits {
                 kind == ScalarKind.DECIMAL
                         ? value
                         : CodeBlock.of("$T.valueOf($L)", BigDecimal.class, value);
+        // The precision of zero is 1, although it needs no digit.
+        var whole =
+                digits.integer() == 0
+                        ? "($1L.signum() == 0 || $1L.precision() - $1L.scale() <= $2L)"
+                        : "$1L.precision() - $1L.scale() <= $2L";
         return CodeBlock.of(
-                "$1L.precision() - $1L.scale() <= $2L && $1L.stripTrailingZeros().scale() <= $3L",
+                whole + " && $1L.stripTrailingZeros().scale() <= $3L",
                 decimal,
                 digits.integer(),
                 digits.fraction());
