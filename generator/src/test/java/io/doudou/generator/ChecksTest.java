@@ -178,6 +178,15 @@ class ChecksTest {
         assertThatThrownBy(() -> get(small, "rate=1")).hasMessageContaining("rate must");
     }
 
+    @Test
+    void aKeyOnTheValuesOfAStreamIsTranslatedToo(@TempDir Path folder) throws Exception {
+        var words = "io.doudou.stream.Source<@Size(max = 5, message = \"{k}\") String> words";
+        small(folder, "String postWords(" + words + ");");
+        assertThat(folder.resolve("small/SmallServiceRoutes.java"))
+                .content()
+                .contains(".translated()");
+    }
+
     /** Compiles a service with these members, whose methods all return a text. */
     private static Routes small(Path folder, String members, String... options) throws Exception {
         var source =

@@ -38,6 +38,7 @@ final class Keys {
                     case Type.OptionalOf optional -> areIn(optional.value());
                     case Type.ChangeOf change -> areIn(change.value());
                     case Type.MapOf map -> areIn(map.value());
+                    case Type.StreamOf stream -> areIn(stream.element());
                     default -> use.element().filter(Keys::areIn).isPresent();
                 };
     }
