@@ -3,6 +3,7 @@ package io.doudou.data.schema;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Creates a temporary table to see how the database normalizes a definition. */
 final class TemporaryTables {
@@ -21,8 +22,10 @@ final class TemporaryTables {
     TableDefinition of(TableDefinition wanted) throws SQLException {
         var checks = new ArrayList<CheckDefinition>();
         for (var check : wanted.checks()) {
-            // Some databases require constraint names to be unique across tables.
-            checks.add(new CheckDefinition("sketch_" + checks.size(), check.condition()));
+            // Some databases require constraint names to be unique across tables. Catalogs sort
+            // checks by name, so the numbers have equal length.
+            var name = String.format(Locale.ROOT, "sketch_%05d", checks.size());
+            checks.add(new CheckDefinition(name, check.condition()));
         }
         var sketch =
                 new TableDefinition(

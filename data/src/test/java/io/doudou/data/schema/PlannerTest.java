@@ -19,6 +19,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The schema changes that are planned for records, on every database. */
 class PlannerTest {
@@ -178,6 +179,20 @@ class PlannerTest {
 
     private static List<String> texts(Connection connection, String query) throws SQLException {
         return Catalog.of(connection).query(query, row -> row.getString(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "POSTGRES"})
+    void aTableWithManyChecksMatchesItsRecord(Dialect dialect) throws Exception {
+        var checks =
+                IntStream.range(0, 12)
+                        .mapToObj("{\"condition\": \"id <> %d\"}"::formatted)
+                        .toList();
+        var item = PARENT.replace("]}", "], \"checks\": " + checks + "}");
+        try (var connection = DriverManager.getConnection(Databases.create(dialect))) {
+            execute(connection, plan(connection, item, false));
+            assertThat(plan(connection, item, false)).isEqualTo(NOTHING);
+        }
     }
 
     /** Only MySQL and MariaDB have the constants in the type; elsewhere there is nothing to do. */
