@@ -44,11 +44,7 @@ interface StatementListener {
      * @param statement null when the database refused to prepare it
      * @param sql empty for a batch of several statements
      * @param parameters of the last row, in order
-     * @param rows the number of rows in a batch
      */
     record Execution(
-            @Nullable Statement statement,
-            String sql,
-            List<@Nullable Object> parameters,
-            int rows) {}
+            @Nullable Statement statement, String sql, List<@Nullable Object> parameters) {}
 }

@@ -36,7 +36,7 @@ record WatchedConnection(Connection connection, StatementListener listener)
         } catch (SQLException failure) {
             if (method.getName().startsWith("prepare")) {
                 // Some databases report errors while preparing that others report on execution.
-                listener.begin(new Execution(null, sql, List.of(), 1)).responded(failure);
+                listener.begin(new Execution(null, sql, List.of())).responded(failure);
             }
             throw failure;
         }

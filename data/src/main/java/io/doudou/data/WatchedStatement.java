@@ -23,8 +23,6 @@ final class WatchedStatement implements InvocationHandler {
     private final StatementListener listener;
     private final SortedMap<Integer, @Nullable Object> parameters = new TreeMap<>();
 
-    private int batched;
-
     /** The run whose rows are being read. */
     private @Nullable Run reading;
 
@@ -45,8 +43,6 @@ final class WatchedStatement implements InvocationHandler {
         }
         if (name.equals("close")) {
             finish();
-        } else if (name.equals("addBatch")) {
-            batched++;
         } else if (name.startsWith("set")
                 && arguments != null
                 && arguments.length > 1
@@ -66,8 +62,7 @@ final class WatchedStatement implements InvocationHandler {
         finish();
         var text = arguments != null && arguments[0] instanceof String given ? given : sql;
         var bound = new ArrayList<@Nullable Object>(parameters.values());
-        var run = listener.begin(new Execution(statement, text, bound, Math.max(1, batched)));
-        batched = 0;
+        var run = listener.begin(new Execution(statement, text, bound));
         Object result;
         try {
             result = WatchedConnection.call(statement, method, arguments);

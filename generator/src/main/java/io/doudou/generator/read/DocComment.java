@@ -21,11 +21,7 @@ import java.util.regex.Pattern;
  * @param faults the {@code @throws} tags
  */
 record DocComment(
-        String text,
-        Map<String, String> parameters,
-        String result,
-        List<FaultDoc> faults,
-        boolean deprecated) {
+        String text, Map<String, String> parameters, String result, List<FaultDoc> faults) {
 
     private static final Pattern TAG_START = Pattern.compile("(?m)^\\s*@(?=[a-zA-Z])");
     private static final Pattern FAULT =
@@ -39,7 +35,6 @@ record DocComment(
         var parameters = new LinkedHashMap<String, String>();
         var faults = new ArrayList<FaultDoc>();
         var result = "";
-        boolean deprecated = false;
         for (int i = 1; i < parts.length; i++) {
             var tag = Words.of(parts[i]);
             switch (tag.first()) {
@@ -49,11 +44,10 @@ record DocComment(
                 }
                 case "return" -> result = PlainText.of(tag.rest());
                 case "throws", "exception" -> faults.add(fault(Words.of(tag.rest())));
-                case "deprecated" -> deprecated = true;
                 default -> {}
             }
         }
-        return new DocComment(PlainText.of(parts[0]), parameters, result, faults, deprecated);
+        return new DocComment(PlainText.of(parts[0]), parameters, result, faults);
     }
 
     String parameter(String name) {

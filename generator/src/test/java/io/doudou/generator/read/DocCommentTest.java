@@ -70,7 +70,6 @@ class DocCommentTest {
         assertThat(doc.parameter("id")).isEqualTo("of the user, at least 1");
         assertThat(doc.parameter("other")).isEmpty();
         assertThat(doc.result()).isEqualTo("the User");
-        assertThat(doc.deprecated()).isTrue();
         assertThat(doc.faults())
                 .containsExactly(
                         new FaultDoc(
@@ -90,6 +89,5 @@ class DocCommentTest {
         var doc = DocComment.parse(null);
         assertThat(doc.text()).isEmpty();
         assertThat(doc.faults()).isEmpty();
-        assertThat(doc.deprecated()).isFalse();
     }
 }
