@@ -100,6 +100,13 @@ public abstract class CodecContract {
                 .field("shape", Cardinality.ONE, "Shape")
                 .field("lists", Cardinality.MANY, "ListOfString")
                 .field("holes", Cardinality.MANY, "NullableLong");
+        // The next version of Node: new fields come last, as formats with field numbers need.
+        shapes.record("NewerNode")
+                .field("name", Cardinality.ONE, FieldKind.STRING)
+                .field("children", Cardinality.MANY, "Node")
+                .field("note", Cardinality.ONE, FieldKind.STRING)
+                .field("photo", Cardinality.ONE, FieldKind.BYTES)
+                .field("all", Cardinality.ONE, "All");
         shapes.record("Wide");
         for (int i = 0; i < 200; i++) {
             shapes.field("aRatherLongNameOfAField" + i, Cardinality.ONE, FieldKind.DOUBLE);
@@ -107,6 +114,7 @@ public abstract class CodecContract {
         shapes.record("Wides").field("all", Cardinality.MANY, "Wide");
         return shapes.procedure("All", "All", "Node")
                 .procedure("Node", "Node", "Wides")
+                .procedure("NewerNode", "NewerNode", "Node")
                 .procedure("Long", "NullableLong", "ListOfString")
                 .procedure("Shape", "Shape", "Wides")
                 .build();
@@ -165,7 +173,14 @@ public abstract class CodecContract {
                                 request("Node"),
                                 "{\"more\":{\"a\":[1]},\"name\":\"x\",\"children\":[]}"))
                 .isEqualTo("{\"name\":\"x\",\"children\":[]}");
-        // Messages of another type, as a service of another version may send them.
+        var unknown = "\"note\":\"abc\",\"photo\":\"AAEC\",\"all\":" + ALL;
+        var members = "{" + unknown + ",\"name\":\"x\",\"children\":[]}";
+        var newer = codec().fromJson(request("NewerNode"), bytes(members));
+        var problems = new Problems();
+        assertThat(codec().read(request("Node"), newer, "node", Node.CODEC, problems))
+                .isEqualTo(new Node("x", List.of()));
+        assertThat(problems.list()).isEmpty();
+        // A message of an unrelated type may be refused.
         var message = codec().fromJson(request("All"), bytes(ALL));
         assertThatCode(() -> json(request("Node"), message)).doesNotThrowAnyException();
     }

@@ -351,7 +351,7 @@ final class MessagePackReader {
             } else if (isList(kind)) {
                 left += count();
             } else if (isText(kind) || isBytes(kind)) {
-                at += length();
+                forward(length());
             } else {
                 at++;
                 forward(tail(kind));
