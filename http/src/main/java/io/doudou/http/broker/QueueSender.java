@@ -29,15 +29,15 @@ final class QueueSender {
     /** How long the message is retried when no member accepts it. */
     private static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
 
-    /** After so many failures, an unreachable subscriber without a queue counts as dead. */
+    /** After so many failures to reach it, a subscriber without a queue counts as dead. */
     private static final int FAILURES_MAX = 3;
 
     private static final Duration BACKOFF = Duration.ofMillis(20);
     private static final int DOUBLED_MAX = 5;
 
     private static final int NOT_FOUND = 404;
+    private static final int DEAD_LETTER = 500;
     private static final int UNAVAILABLE = 503;
-    private static final int TIMED_OUT = 504;
 
     private final PostedMessage posted;
     private final Supplier<List<Subscriber>> members;
@@ -46,6 +46,7 @@ final class QueueSender {
 
     private final Set<String> gone = new HashSet<>();
     private @Nullable ServiceException failure;
+    private int failuresSinceResponse;
 
     /**
      * Prepares to send a message.
@@ -78,7 +79,7 @@ final class QueueSender {
             }
             var reason = failure;
             if (reason != null) {
-                if (isDead(left, reason, round)) {
+                if (isDead(left, reason)) {
                     return false;
                 }
                 if (reason instanceof Cancelled || end - ticker.nanos() <= 0) {
@@ -107,32 +108,37 @@ final class QueueSender {
 
     private boolean isTaken(Subscriber member) {
         try {
-            return switch (posted.to(member)) {
-                case NOT_FOUND -> {
-                    gone.add(member.id());
-                    yield false;
-                }
-                case UNAVAILABLE -> {
-                    failure = new Unreachable(posted.refusal(member, UNAVAILABLE));
-                    yield false;
-                }
-                case TIMED_OUT -> throw new Unknown(posted.refusal(member, TIMED_OUT));
-                // Any other status counts as taken: 200, or 500 for a dead letter.
-                default -> true;
-            };
+            return isTaken(member, posted.to(member));
         } catch (Unreachable | Unknown lost) {
             if (posted.isOver()) {
                 throw lost;
             }
             failure = lost;
+            failuresSinceResponse++;
             return false;
         }
     }
 
+    private boolean isTaken(Subscriber member, int status) {
+        failuresSinceResponse = 0;
+        if (status / 100 == 2 || status == DEAD_LETTER) {
+            return true;
+        } else if (status == NOT_FOUND) {
+            gone.add(member.id());
+        } else if (status < DEAD_LETTER || status == UNAVAILABLE) {
+            failure = new Unreachable(posted.refusal(member, status));
+        } else {
+            // A timeout, or the failure of a proxy: the receiver may have the message.
+            throw new Unknown(posted.refusal(member, status));
+        }
+        return false;
+    }
+
     /** Whether the only subscriber is dead, and merely its registration has not expired yet. */
-    private static boolean isDead(List<Subscriber> left, ServiceException reason, int round) {
+    private boolean isDead(List<Subscriber> left, ServiceException reason) {
         var isAlone = left.size() == 1 && left.getFirst().queue().isEmpty();
-        var isDead = isAlone && round >= FAILURES_MAX && reason instanceof Unreachable;
+        var isDead =
+                isAlone && failuresSinceResponse >= FAILURES_MAX && reason instanceof Unreachable;
         if (isDead) {
             LOG.log(Level.WARNING, "a subscriber is considered dead: " + reason.getMessage());
         }

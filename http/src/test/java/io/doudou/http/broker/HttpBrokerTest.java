@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
@@ -247,6 +248,25 @@ class HttpBrokerTest {
             here.publish("orders", MESSAGE);
             assertThat(requests).hasSize(3);
             assertThat(requests.take()).startsWith("POST /?id=slow HTTP/1.1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 413, 502, 503})
+    void aSubscriberThatKeepsRefusingIsNotDeadAndHasNotTakenTheMessage(int refusal)
+            throws Exception {
+        var requests = new LinkedBlockingQueue<String>();
+        try (var node =
+                new RawNode(
+                        line -> {
+                            for (var status : List.of(refusal, refusal, refusal, 200)) {
+                                requests.add(line.request().requestLine());
+                                line.say("HTTP/1.1 " + status + " X\r\nContent-Length: 0\r\n\r\n");
+                            }
+                        })) {
+            announce("refusing", "ff.http.broadcast", node.address());
+            here.publish("orders", MESSAGE);
+            assertThat(requests).hasSize(4);
         }
     }
 
