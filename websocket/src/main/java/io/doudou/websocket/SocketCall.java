@@ -74,6 +74,9 @@ final class SocketCall implements Reply.Takeover {
     private volatile boolean isOver;
     private volatile long receivedNanos;
 
+    /** Whether a ping was sent, and nothing has been received since. */
+    private volatile boolean isPinged;
+
     SocketCall(
             Procedure procedure,
             HeaderList opening,
@@ -202,7 +205,6 @@ final class SocketCall implements Reply.Takeover {
         private final Frames frames =
                 Frames.writing(false, compression == null ? null : compression.extension());
         private boolean isAccepted;
-        private boolean isPinged;
 
         Sent(Incoming connection) {
             this.connection = connection;
@@ -285,6 +287,7 @@ final class SocketCall implements Reply.Takeover {
         var partBytes = 0;
         for (var count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             receivedNanos = ticker.nanos();
+            isPinged = false;
             partBytes += count;
             frames.read(buffer, count);
             for (var frame = frames.next(); frame != null; frame = frames.next()) {
