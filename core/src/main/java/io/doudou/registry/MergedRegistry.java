@@ -9,6 +9,7 @@ import io.doudou.time.Ticker;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,11 +30,16 @@ final class MergedRegistry implements Registry {
 
     private static final Logger LOG = System.getLogger(MergedRegistry.class.getName());
 
+    /** How long a new watch waits for the watch of a registry before it looks the service up. */
+    private static final Duration FIRST_REPORT_WAIT = Duration.ofMillis(250);
+
     private final List<Registry> parts;
+    private final Ticker ticker;
     private final Workers workers;
 
     MergedRegistry(List<Registry> parts, Ticker ticker) {
         this.parts = List.copyOf(parts);
+        this.ticker = ticker;
         this.workers = new Workers(ticker);
     }
 
@@ -132,7 +138,7 @@ final class MergedRegistry implements Registry {
 
     @Override
     public Watch watch(String name) {
-        return new MergedWatch(name, results(part -> part.watch(name)), workers);
+        return new MergedWatch(name);
     }
 
     /** A node that any registry reports as alive is alive; else the first that knows it decides. */
@@ -174,7 +180,7 @@ final class MergedRegistry implements Registry {
     }
 
     /** Watches all registries; returns when any of them has a change. */
-    private static final class MergedWatch implements Watch {
+    private final class MergedWatch implements Watch {
 
         private final List<Part> parts;
         private final SnapshotWatch combined = new SnapshotWatch(watch -> {});
@@ -182,10 +188,10 @@ final class MergedRegistry implements Registry {
         // Guarded by this.
         private int following;
 
-        MergedWatch(String name, List<Watch> watches, Workers workers) {
-            this.parts = watches.stream().map(watch -> new Part(name, watch, workers)).toList();
+        MergedWatch(String name) {
+            this.parts = results(registry -> new Part(name, registry));
             this.following = parts.size();
-            parts.forEach(part -> part.worker.start());
+            parts.forEach(Part::start);
         }
 
         private synchronized void ended() {
@@ -201,6 +207,16 @@ final class MergedRegistry implements Registry {
             var all = parts.stream().flatMap(each -> each.latest.stream()).toList();
             if (all.size() == parts.size()) {
                 combined.offer(merged(all));
+            }
+        }
+
+        private synchronized boolean isSilent(Part part) {
+            return part.latest.isEmpty();
+        }
+
+        private synchronized void tellIfSilent(Part part, List<Service> snapshot) {
+            if (isSilent(part)) {
+                tell(part, snapshot);
             }
         }
 
@@ -220,15 +236,43 @@ final class MergedRegistry implements Registry {
 
             private final Watch watch;
             private final Worker worker;
+            private final Worker fallback;
 
             /** Guarded by the merged watch. */
             private Optional<List<Service>> latest = Optional.empty();
 
-            Part(String name, Watch watch, Workers workers) {
-                this.watch = watch;
-                this.worker =
-                        workers.create("merged-watch-" + name, this::follow)
-                                .atEnd(MergedWatch.this::ended);
+            Part(String name, Registry registry) {
+                this.watch = registry.watch(name);
+                this.worker = workers.create("merged-watch-" + name, this::follow).atEnd(this::end);
+                this.fallback =
+                        workers.create("merged-lookup-" + name, () -> lookUp(name, registry));
+            }
+
+            private void start() {
+                worker.start();
+                fallback.start();
+            }
+
+            private void end() {
+                fallback.close();
+                ended();
+            }
+
+            /**
+             * The watch of a registry that is down reports nothing, which must not hold back the
+             * others. A lookup tells such a registry from a slow one, whose nodes still count.
+             */
+            private void lookUp(String name, Registry registry) throws InterruptedException {
+                ticker.sleep(FIRST_REPORT_WAIT);
+                try {
+                    if (isSilent(this)) {
+                        tellIfSilent(this, registry.lookup(name));
+                    }
+                } catch (ServiceException down) {
+                    // The registry logs its outage, and its watch reports when it is back.
+                    tellIfSilent(this, List.of());
+                }
+                fallback.close();
             }
 
             private void follow() throws InterruptedException {

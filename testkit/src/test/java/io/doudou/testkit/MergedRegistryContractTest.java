@@ -7,12 +7,15 @@ import io.doudou.fault.Unreachable;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.registry.SnapshotWatch;
 import io.doudou.registry.Watch;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 class MergedRegistryContractTest extends RegistryContract {
 
@@ -64,6 +67,22 @@ class MergedRegistryContractTest extends RegistryContract {
     }
 
     @Test
+    @Timeout(10)
+    void aWatchGoesOnWithoutARegistryThatIsDownAndAddsItsNodesLater() throws InterruptedException {
+        var here = Registry.inMemory();
+        var silent = new SnapshotWatch(_ -> {});
+        here.register(service("1"));
+        try (var both = Registry.merged(List.of(new Away(Optional.of(silent)), here));
+                var watch = both.watch("usersvc")) {
+            assertThat(watch.next()).hasValue(List.of(service("1")));
+            here.register(service("2"));
+            assertThat(watch.next()).hasValue(List.of(service("1", "2")));
+            silent.offer(List.of(service("0")));
+            assertThat(watch.next()).hasValue(List.of(service("0", "1", "2")));
+        }
+    }
+
+    @Test
     void anOperationFailsOnlyWhenAllRegistriesAreDown() {
         var here = Registry.inMemory();
         try (var both = Registry.merged(List.of(new Away(), here))) {
@@ -79,8 +98,12 @@ class MergedRegistryContractTest extends RegistryContract {
         }
     }
 
-    /** A registry whose server cannot be reached. */
-    private static final class Away implements Registry {
+    /** A registry whose server cannot be reached; it may still open a watch, which waits. */
+    private record Away(Optional<Watch> waiting) implements Registry {
+
+        Away() {
+            this(Optional.empty());
+        }
 
         private static Unreachable away() {
             return new Unreachable("the registry is away");
@@ -108,7 +131,7 @@ class MergedRegistryContractTest extends RegistryContract {
 
         @Override
         public Watch watch(String name) {
-            throw away();
+            return waiting.orElseThrow(Away::away);
         }
 
         @Override
