@@ -24,17 +24,19 @@ final class EnvFile {
     static final int FILE_BYTES_MAX = 1 << 20;
 
     private static final Pattern LINE =
-            Pattern.compile("(?:export\\s+)?([A-Za-z_][A-Za-z0-9_.-]*)\\s*=\\s*(.*)");
+            Pattern.compile("(?:export\\s+)?([A-Za-z_][A-Za-z0-9_.-]*)\\s*=(.*)");
     private static final Pattern SINGLE_QUOTED = Pattern.compile("'([^']*)'\\s*(?:#.*)?");
 
     /** Tried second, because a Windows path may end with a backslash. */
     private static final Pattern SINGLE_QUOTED_WITH_QUOTES =
-            Pattern.compile("'((?:[^'\\\\]|\\\\.)*)'\\s*(?:#.*)?");
+            Pattern.compile("'((?:[^'\\\\]|\\\\.)*+)'\\s*(?:#.*)?");
 
+    /** Possessive, like the one above: a greedy group takes stack for each character. */
     private static final Pattern DOUBLE_QUOTED =
-            Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"\\s*(?:#.*)?");
+            Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"\\s*(?:#.*)?");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
-    private static final Pattern COMMENT = Pattern.compile("(?:^|\\s+)#.*");
+    private static final Pattern COMMENT = Pattern.compile("\\s#.*");
 
     private final Path file;
 
@@ -91,9 +93,10 @@ final class EnvFile {
         variables.put(parts.group(1), value(parts.group(2), number));
     }
 
-    private String value(String text, int number) {
+    private String value(String afterEquals, int number) {
+        var text = afterEquals.strip();
         if (!text.startsWith("'") && !text.startsWith("\"")) {
-            return COMMENT.matcher(text).replaceFirst("").strip();
+            return COMMENT.matcher(afterEquals).replaceFirst("").strip();
         }
         var literal = SINGLE_QUOTED.matcher(text);
         if (literal.matches()) {

@@ -58,6 +58,19 @@ class EnvFileTest {
     }
 
     @Test
+    void aValueMayBeginWithAHash() throws IOException {
+        assertThat(read("A=#abc\nB=#abc # a comment\nC= 'c'"))
+                .isEqualTo(Map.of("A", "#abc", "B", "#abc", "C", "c"));
+    }
+
+    @Test
+    void aQuotedValueMayBeLong() throws IOException {
+        var key = "k".repeat(100_000);
+        assertThat(read("A=\"" + key + "\\n\"\nB='" + key + "\\'s'"))
+                .isEqualTo(Map.of("A", key + "\n", "B", key + "'s"));
+    }
+
+    @Test
     void linesMayEndAsOnWindowsAndTheFileMayBeginWithAByteOrderMark() throws IOException {
         assertThat(read("\uFEFFA=1\r\nB=2\r\n")).isEqualTo(Map.of("A", "1", "B", "2"));
         assertThat(read("A='1'\r\nB=2")).isEqualTo(Map.of("A", "1", "B", "2"));
