@@ -8,14 +8,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.SequenceInputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** One uploaded file: its first bytes in memory, the rest in a temporary file. Not thread-safe. */
+/** One uploaded file: in memory, or in a temporary file. Not thread-safe. */
 final class Spool implements Upload {
 
     private static final byte[] NOTHING = new byte[0];
@@ -50,15 +49,34 @@ final class Spool implements Upload {
         kept += count;
     }
 
-    /** Appends to the file, which is made at the first call, readable by this user only. */
+    /** How many bytes are in memory. */
+    int keptBytes() {
+        return kept;
+    }
+
+    /** Appends to the file, after the bytes that were in memory. */
     void write(byte[] bytes, int from, int count) throws IOException {
+        file().write(bytes, from, count);
+        written += count;
+    }
+
+    /** Moves a complete upload from memory to a file. */
+    void moveToDisk() throws IOException {
+        file().close();
+    }
+
+    /** The first call makes the file, readable by this user only, and moves the bytes there. */
+    private OutputStream file() throws IOException {
         if (out == null) {
             var made = Files.createTempFile(folder, "doudou-upload-", ".part");
             path = made;
             out = Files.newOutputStream(made);
+            out.write(memory, 0, kept);
+            written = kept;
+            memory = NOTHING;
+            kept = 0;
         }
-        out.write(bytes, from, count);
-        written += count;
+        return out;
     }
 
     /** Called after the last write. */
@@ -89,8 +107,9 @@ final class Spool implements Upload {
 
     @Override
     public InputStream open() throws IOException {
-        var begin = new ByteArrayInputStream(memory, 0, kept);
-        return path == null ? begin : new SequenceInputStream(begin, Files.newInputStream(path));
+        return path == null
+                ? new ByteArrayInputStream(memory, 0, kept)
+                : Files.newInputStream(path);
     }
 
     /** Deletes the file; open streams stay readable where the operating system allows. */

@@ -114,6 +114,7 @@ public final class UploadForm extends InputStream {
         var spool = new Spool("", "", limits.folder());
         parts.read(
                 (bytes, from, count) -> {
+                    freeMemory(count);
                     if (!hasMemory(count)) {
                         throw new Fault(
                                 413, "multipart.text-too-large", "The text parts are too large.");
@@ -123,6 +124,16 @@ public final class UploadForm extends InputStream {
         return new String(spool.kept(), StandardCharsets.UTF_8);
     }
 
+    /** Moves files to disk until so many bytes of text fit, because text has no other place. */
+    private void freeMemory(int count) {
+        for (int i = 0; i < files.size() && count > memoryLeft; i++) {
+            var spool = files.get(i).upload;
+            if (spool.keptBytes() > 0) {
+                store(spool, spool::moveToDisk);
+            }
+        }
+    }
+
     private void file(String name, Spool spool, MultipartReader parts) throws IOException {
         files.add(new File(name, spool));
         parts.read(
@@ -130,20 +141,25 @@ public final class UploadForm extends InputStream {
                     if (!spool.isOnDisk() && hasMemory(count)) {
                         spool.keep(bytes, from, count);
                     } else {
-                        store(() -> spool.write(bytes, from, count));
+                        store(spool, () -> spool.write(bytes, from, count));
                     }
                 });
-        store(spool::finish);
+        store(spool, spool::finish);
     }
 
     private interface Storing {
         void run() throws IOException;
     }
 
-    /** Reports a disk failure as a server error, not as a failure to read from the client. */
-    private void store(Storing step) {
+    /**
+     * Writes to disk, and gives back the memory that this frees. Reports a disk failure as a server
+     * error, not as a failure to read from the client.
+     */
+    private void store(Spool spool, Storing step) {
         try {
+            var before = spool.keptBytes();
             step.run();
+            giveBack(before - spool.keptBytes());
         } catch (IOException failure) {
             LOG.log(
                     Level.ERROR,
@@ -174,6 +190,14 @@ public final class UploadForm extends InputStream {
     private void take(int count) {
         limits.budget().take(count);
         taken += count;
+    }
+
+    private void giveBack(int count) {
+        if (count > 0) {
+            limits.budget().giveBack(count);
+            taken -= count;
+            memoryLeft += count;
+        }
     }
 
     /** The body itself, for a handler that reads it by hand. */

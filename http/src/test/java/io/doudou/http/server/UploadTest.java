@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -126,6 +128,21 @@ class UploadTest {
         var answer =
                 post(part("name=\"file\"; filename=\"big\"", "x".repeat(500_000)) + "--XX--\r\n");
         assertThat(answer.text()).isEqualTo("null []|big text/plain 500000 xxxxx");
+        assertThat(leftBehind()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 500_000})
+    void filesLeaveTheMemoryToTextPartsThatFollow(int size) throws IOException {
+        var text = "t".repeat(1000);
+        var answer =
+                post(
+                        part("name=\"file\"; filename=\"a\"", "begin" + "x".repeat(size - 5))
+                                + part("name=\"file\"; filename=\"b\"", "b".repeat(600))
+                                + part("name=before", text)
+                                + "--XX--\r\n");
+        assertThat(answer.text())
+                .isEqualTo(text + " []|a text/plain " + size + " begin|b text/plain 600 bbbbb");
         assertThat(leftBehind()).isEmpty();
     }
 
