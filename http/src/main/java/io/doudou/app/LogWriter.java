@@ -227,7 +227,8 @@ final class LogWriter extends Handler {
                 lines = 0;
             }
         }
-        if (!text.isEmpty()) {
+        // Lines that went to a logging library leave no text.
+        if (lines > 0 || !text.isEmpty()) {
             write(text, lines);
         }
     }
@@ -247,6 +248,7 @@ final class LogWriter extends Handler {
             text.append(format.apply(own(LEFT_OUT + missing)));
         }
         if (text.isEmpty()) {
+            standsStill = false;
             return;
         }
         if (isLineTorn) {

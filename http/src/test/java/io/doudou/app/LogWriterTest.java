@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.call.CallScope;
 import io.doudou.http.filter.AccessLine;
 import io.doudou.process.LogText;
+import io.doudou.testkit.Eventually;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -20,8 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
@@ -237,6 +243,49 @@ class LogWriterTest {
         assertThat(written().lines().filter(line -> line.endsWith("important")))
                 .hasSize(LogWriter.WARNINGS_WAITING_MAX);
         assertThat(written()).contains(LogWriter.LEFT_OUT + 7);
+    }
+
+    @Test
+    void aLibraryGetsTheCountOfDroppedLinesWithoutAFlush() throws InterruptedException {
+        var library = new Library();
+        var writer = new LogWriter(library, StandardCharsets.UTF_8, out, Ticker.system());
+        writer.publish(event(Level.INFO, "first"));
+        assertThat(library.messages.take()).isEqualTo("first");
+        for (int i = 0; i < LogWriter.LINES_WAITING_MAX + 5; i++) {
+            writer.publish(event(Level.INFO, "more"));
+        }
+        library.permits.release(Integer.MAX_VALUE);
+        Eventually.eventually(
+                Duration.ofSeconds(10), () -> library.messages.contains(LogWriter.LEFT_OUT + 5));
+    }
+
+    @Test
+    void aFlushWaitsAgainForALibraryThatWasStalled() throws InterruptedException {
+        var library = new Library();
+        var writer = new LogWriter(library, StandardCharsets.UTF_8, out, Ticker.system());
+        writer.publish(event(Level.INFO, "stalled"));
+        writer.flush();
+        library.permits.release(Integer.MAX_VALUE);
+        assertThat(library.messages.take()).isEqualTo("stalled");
+        // A later batch, so the writer has finished the stalled one.
+        writer.publish(event(Level.INFO, "next"));
+        assertThat(library.messages.take()).isEqualTo("next");
+        writer.publish(event(Level.INFO, "last"));
+        writer.flush();
+        assertThat(library.messages).containsExactly("last");
+    }
+
+    /** Takes lines and returns no text, as {@link LibraryOutput} does; blocks without permits. */
+    private static final class Library implements Function<LogLine, String> {
+        private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+        private final Semaphore permits = new Semaphore(0);
+
+        @Override
+        public String apply(LogLine line) {
+            messages.add(line.message());
+            permits.acquireUninterruptibly();
+            return "";
+        }
     }
 
     /** An output that blocks until it is opened. */
