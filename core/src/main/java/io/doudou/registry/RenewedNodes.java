@@ -145,7 +145,9 @@ public final class RenewedNodes implements AutoCloseable {
     }
 
     private synchronized Optional<Service> forget(Key key) {
-        failing.remove(key);
+        if (failing.remove(key) && failing.isEmpty()) {
+            worker.recovered();
+        }
         return Optional.ofNullable(kept.remove(key));
     }
 
@@ -219,6 +221,10 @@ public final class RenewedNodes implements AutoCloseable {
     }
 
     private synchronized void failing(Key key, RuntimeException failure) {
+        if (!kept.containsKey(key)) {
+            // Deregistered since its renewal failed.
+            return;
+        }
         worker.hindered(String.valueOf(failure.getMessage()));
         var isFirst = failing.isEmpty();
         failing.add(key);

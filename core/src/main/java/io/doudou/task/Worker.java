@@ -30,7 +30,9 @@ import java.util.Optional;
  * and health.
  *
  * <p>The task itself catches expected failures, such as an unavailable server, and logs them. It
- * reports them to {@link #status} with {@link #hindered} and {@link #recovered}. Thread-safe.
+ * reports them to {@link #status} with {@link #hindered} and {@link #recovered}. A task that does
+ * not return while it works, such as a watch, also calls {@link #recovered} whenever it has made
+ * progress. Thread-safe.
  */
 public final class Worker implements AutoCloseable {
 
@@ -52,6 +54,7 @@ public final class Worker implements AutoCloseable {
     private boolean isOver;
     private long restarts;
     private int failuresInRow;
+    private int failuresSinceReturn;
     private Optional<Instant> failingSince = Optional.empty();
     private Optional<Instant> hinderedSince = Optional.empty();
     private Optional<String> lastFailure = Optional.empty();
@@ -159,9 +162,15 @@ public final class Worker implements AutoCloseable {
         lastFailure = Optional.of(reason);
     }
 
-    /** Reports that the task works again, or for the first time. */
-    public synchronized void recovered() {
-        hinderedSince = Optional.empty();
+    /**
+     * Reports that the task works again, or for the first time, also after an exception. The pause
+     * between attempts keeps growing until the task returns.
+     */
+    public void recovered() {
+        synchronized (this) {
+            hinderedSince = Optional.empty();
+        }
+        endFailure();
     }
 
     /** The current status. */
@@ -193,6 +202,13 @@ public final class Worker implements AutoCloseable {
     }
 
     private void succeeded() {
+        synchronized (this) {
+            failuresSinceReturn = 0;
+        }
+        endFailure();
+    }
+
+    private void endFailure() {
         int failures;
         synchronized (this) {
             failures = failuresInRow;
@@ -207,12 +223,14 @@ public final class Worker implements AutoCloseable {
     private void failed(Throwable failure) {
         var text = text(failure);
         int failures;
+        int attempts;
         synchronized (this) {
             if (closed) {
                 // The interrupt made it fail.
                 return;
             }
             failures = ++failuresInRow;
+            attempts = ++failuresSinceReturn;
             failingSince = failures == 1 ? Optional.of(ticker.now()) : failingSince;
             lastFailure = Optional.of(text);
             restarts++;
@@ -220,7 +238,7 @@ public final class Worker implements AutoCloseable {
         if (failures == 1) {
             log(Level.ERROR, name + " failed unexpectedly, and is tried again", failure);
         }
-        pause(failures);
+        pause(attempts);
     }
 
     /** An exception's own methods may throw. */

@@ -3,7 +3,11 @@ package io.doudou.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.doudou.fault.Unreachable;
 import io.doudou.figure.Figure;
+import io.doudou.registry.Node;
+import io.doudou.registry.RenewedNodes;
+import io.doudou.registry.Service;
 import io.doudou.task.Worker;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
@@ -16,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -66,6 +71,58 @@ class WorkerTest {
         assertThat(worker.status().restarts()).isZero();
         worker.recovered();
         assertThat(worker.status().failingSince()).isEmpty();
+    }
+
+    @Test
+    void aTaskThatDoesNotReturnReportsItsRecoveryAndItsPausesStillGrow()
+            throws InterruptedException {
+        var worker = workers.create("watch", this::task);
+        var seen = new LinkedBlockingQueue<WorkerStatus>();
+        next.add(new IllegalStateException("first"));
+        next.add(
+                new Fine(
+                        () -> {
+                            worker.recovered();
+                            seen.add(worker.status());
+                            throw new IllegalStateException("second");
+                        }));
+        next.add(new Fine(() -> seen.add(worker.status())));
+        worker.start();
+        assertThat(seen.take().failingSince()).isEmpty();
+        assertThat(seen.take().failingSince()).contains(NOW);
+        assertThat(pauses.stream().map(Duration::toMillis)).containsExactly(100L, 200L);
+        assertThat(log.records())
+                .extracting(LogRecord::getLevel)
+                .startsWith(Level.SEVERE, Level.INFO, Level.SEVERE);
+    }
+
+    @Test
+    void aRenewalIsNotHinderedByANodeThatWasDeregistered() {
+        var service = Service.of("usersvc", List.of(new Node("1", "h:1", Map.of())));
+        var second = Duration.ofSeconds(1);
+        try (var nodes =
+                new RenewedNodes("acme", new Down(), second, new ManualTicker(), workers)) {
+            nodes.add(service);
+            assertThat(workers.statuses().getFirst().failingSince()).isPresent();
+            nodes.remove(service);
+            assertThat(workers.statuses().getFirst().failingSince()).isEmpty();
+        }
+    }
+
+    /** A backend that takes no registrations. */
+    private static final class Down implements RenewedNodes.Store {
+        @Override
+        public void write(Service single) {
+            throw new Unreachable("the server is away");
+        }
+
+        @Override
+        public boolean renew(Service single) {
+            return false;
+        }
+
+        @Override
+        public void remove(Service single) {}
     }
 
     @Test

@@ -63,6 +63,7 @@ final class WatchedNodes implements AutoCloseable {
         try (var watch = registry.watch(name)) {
             for (var next = watch.next(); next.isPresent(); next = watch.next()) {
                 update(next.get());
+                worker.recovered();
             }
             // Only a registry that is closed ends its watches.
             worker.close();
