@@ -1,5 +1,7 @@
 package io.doudou.health;
 
+import io.doudou.option.Setting;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -38,7 +40,8 @@ final class NetworkInspections {
         var scheme = String.valueOf(address.getScheme());
         if (address.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
             throw new IllegalArgumentException(
-                    "\"%s\" is not an HTTP URL such as http://host:8080/health".formatted(address));
+                    "\"%s\" is not an HTTP URL such as http://host:8080/health"
+                            .formatted(shown(address)));
         }
         return address;
     }
@@ -56,10 +59,14 @@ final class NetworkInspections {
                 throw new IOException("the response was " + status);
             }
         } catch (IOException failure) {
-            throw new IOException("GET %s: %s".formatted(address, reason(failure)), failure);
+            throw new IOException("GET %s: %s".formatted(shown(address), reason(failure)), failure);
         } finally {
             connection.disconnect();
         }
+    }
+
+    private static String shown(URI address) {
+        return Setting.withoutLogins(address.toString());
     }
 
     private static String reason(IOException failure) {

@@ -1,5 +1,7 @@
 package io.doudou.plugin;
 
+import io.doudou.option.Setting;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -45,7 +47,7 @@ public enum Reach {
     public static Reach of(String address, Duration patience) {
         var uri = URI.create(address.contains("://") ? address : "http://" + address);
         if (uri.getHost() == null) {
-            throw new IllegalArgumentException(address + " names no host");
+            throw new IllegalArgumentException(Setting.withoutLogins(address) + " names no host");
         }
         var place = new InetSocketAddress(uri.getHost(), port(uri));
         if (place.isUnresolved()) {

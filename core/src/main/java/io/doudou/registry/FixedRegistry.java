@@ -1,5 +1,7 @@
 package io.doudou.registry;
 
+import io.doudou.option.Setting;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
@@ -128,7 +130,8 @@ final class FixedRegistry implements Registry {
     }
 
     private static IllegalArgumentException wrong(String name, String text, String rule) {
+        var shown = Setting.withoutLogins(text);
         return new IllegalArgumentException(
-                "the address of service " + name + " is \"" + text + "\", but must be " + rule);
+                "the address of service " + name + " is \"" + shown + "\", but must be " + rule);
     }
 }

@@ -87,6 +87,20 @@ class CheckTest {
     }
 
     @Test
+    void failuresShowNoPassword() throws Exception {
+        try (var server = listening()) {
+            answerOnce(server, "503 Service Unavailable");
+            var address = URI.create("http://ann:secret@127.0.0.1:" + server.getLocalPort());
+
+            assertThatThrownBy(() -> look(Check.http("rates", address)))
+                    .hasMessageStartingWith("GET http://******@127.0.0.1");
+        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Check.http("rates", URI.create("ftp://ann:secret@rates")))
+                .withMessageStartingWith("\"ftp://******@rates\"");
+    }
+
+    @Test
     void aUrlThatNeverRespondsTimesOut() throws Exception {
         try (var server = listening()) {
             assertThatThrownBy(() -> look(http(server).within(Duration.ofMillis(50))))

@@ -76,6 +76,12 @@ class FixedRegistryTest {
     }
 
     @Test
+    void aRefusalShowsNoPassword() {
+        assertThatThrownBy(() -> Registry.fixed(Map.of("usersvc", "http://user:secret@a")))
+                .hasMessageContaining("\"http://******@a\"");
+    }
+
+    @Test
     void aWrongSettingFailsTheCallsOfItsServiceOnly() {
         var environment = Map.of("USERSVC", "a:6060", "ORDERSVC", "http://b");
         try (var registry =
