@@ -13,6 +13,7 @@ import org.bson.BsonSerializationException;
 import org.bson.io.BasicOutputBuffer;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 
 /** Writes the JSON of one message as BSON. Not thread-safe. */
 final class DocumentWriter {
@@ -157,10 +158,7 @@ final class DocumentWriter {
                 expectNumber();
                 out.writeDouble(in.getDoubleValue());
             }
-            case DECIMAL -> {
-                expectNumber();
-                out.writeString(in.getText());
-            }
+            case DECIMAL -> out.writeString(decimal());
             case ENUM -> constant(field, text());
             case STRING, TEXT -> out.writeString(text());
             case BYTES -> {
@@ -179,9 +177,22 @@ final class DocumentWriter {
         }
     }
 
+    /** Reads an integer, also in quotation marks, as browsers need for 64 bits. */
     private long whole() throws IOException {
+        if (in.currentToken() == JsonToken.VALUE_STRING) {
+            return Long.parseLong(in.getText());
+        }
         expect(JsonToken.VALUE_NUMBER_INT);
         return in.getLongValue();
+    }
+
+    /** The text of a decimal number, also of one in quotation marks. */
+    private String decimal() throws IOException {
+        if (in.currentToken() == JsonToken.VALUE_STRING) {
+            return new BigDecimal(in.getText()).toString();
+        }
+        expectNumber();
+        return in.getText();
     }
 
     private String text() throws IOException {

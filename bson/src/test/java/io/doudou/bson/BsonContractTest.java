@@ -77,6 +77,25 @@ class BsonContractTest extends CodecContract {
     }
 
     @Test
+    void numbersInQuotationMarksAreWrittenLikeOthers() {
+        var shape =
+                ServiceShapes.of("shop")
+                        .record("Order")
+                        .field("id", Cardinality.ONE, FieldKind.INT64)
+                        .field("price", Cardinality.ONE, FieldKind.DECIMAL)
+                        .procedure("Buy", "Order", "Order")
+                        .build()
+                        .procedure("Buy")
+                        .orElseThrow()
+                        .request();
+        var quoted = "{\"id\":\"9007199254740993\",\"price\":\"1.50\"}";
+        var plain = "{\"id\":9007199254740993,\"price\":1.50}";
+
+        assertThat(codec().fromJson(shape, quoted.getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo(codec().fromJson(shape, plain.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    @Test
     void goStringsAsBytesUnderCapitalizedNamesAreRead() {
         var text = new BsonBinary("John".getBytes(StandardCharsets.UTF_8));
         var bytes =
