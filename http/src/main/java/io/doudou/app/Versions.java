@@ -95,6 +95,8 @@ final class Versions {
                         first.consumes(),
                         first.produces(),
                         new Chosen(place.header(), Map.copyOf(several), first));
+        var statuses = several.values().stream().map(Route::invalidStatus).distinct().toList();
+        chosen = statuses.size() == 1 ? chosen.refusing(first.invalidStatus()) : chosen;
         all.add(first.access().map(chosen::allowing).orElse(chosen));
     }
 
@@ -106,7 +108,8 @@ final class Versions {
                 route.consumes(),
                 route.produces(),
                 route.procedure(),
-                route.handler());
+                route.handler(),
+                route.invalidStatus());
     }
 
     /** Calls the version that the request names, or else the first one. */
@@ -123,10 +126,21 @@ final class Versions {
                         "version.unknown",
                         header + " must be one of " + String.join(", ", known()) + ".");
             }
-            var response = route.handler().handle(request);
+            var response = response(route, request);
             // Vary makes caches keep the versions apart.
             var others = response.headers().first("Vary").map(known -> known + ", ").orElse("");
             return response.with("Vary", others + header);
+        }
+
+        /** Each version has its own status for invalid requests. */
+        private static Response response(Route route, Request request) throws Exception {
+            try {
+                return route.handler().handle(request);
+            } catch (Fault fault) {
+                var isInvalid =
+                        fault.status() == 400 && request.protocol() == Request.Protocol.HTTP;
+                throw isInvalid ? fault.withStatus(route.invalidStatus()) : fault;
+            }
         }
 
         private List<String> known() {

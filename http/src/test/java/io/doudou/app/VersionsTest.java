@@ -3,8 +3,11 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.fault.Fault;
 import io.doudou.http.Access;
+import io.doudou.http.FieldList;
 import io.doudou.http.MediaType;
+import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -12,6 +15,7 @@ import io.doudou.http.Routes;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /** Versions at the same path must be compatible, because one is selected only in the handler. */
 class VersionsTest {
@@ -31,6 +35,38 @@ class VersionsTest {
         var alone = Route.of("Shelves", "GET", "/shelves", in -> Response.of(200));
         var merged = Versions.merged(List.of(version("1", BOOKS, alone), version("2", BOOKS)));
         assertThat(merged).hasSize(2).contains(alone).doesNotContain(BOOKS);
+    }
+
+    @Test
+    void theStatusForInvalidRequestsIsKept() {
+        var strict = BOOKS.refusing(422);
+        var merged = Versions.merged(List.of(version("1", strict), version("2", strict)));
+        assertThat(merged).extracting(Route::invalidStatus).containsExactly(422);
+    }
+
+    @Test
+    void eachVersionHasItsOwnStatusForInvalidRequests() {
+        var invalid =
+                BOOKS.with(
+                        _ -> {
+                            throw new Fault(400, "books.invalid", "No.");
+                        });
+        var versions = List.of(version("1", invalid.refusing(422)), version("2", invalid));
+        var merged = Versions.merged(versions).getFirst();
+        assertThat(merged.invalidStatus()).isEqualTo(400);
+        var request =
+                new Request(
+                        "GET",
+                        "/books",
+                        "",
+                        Map.of(),
+                        new FieldList(),
+                        Response.NO_BODY,
+                        "",
+                        "http");
+        assertThatThrownBy(() -> merged.handler().handle(request))
+                .isInstanceOfSatisfying(
+                        Fault.class, fault -> assertThat(fault.status()).isEqualTo(422));
     }
 
     @Test
