@@ -82,25 +82,27 @@ public final class ProblemReader {
             case "problems" -> problems(in);
             // Added by HTTP; not part of the fault.
             case "status" -> status = in.getValueAsInt();
-            case "type", "instance", "requestId" -> in.skipChildren();
+            case "type", "instance", "requestId" -> {}
             default -> attribute(name, token, in);
         }
+        in.skipChildren();
     }
 
     private void attribute(String name, JsonToken token, JsonParser in) throws IOException {
         if (token == JsonToken.VALUE_STRING && attributes.size() < ATTRIBUTES_MAX) {
             attributes.put(name, in.getText());
         }
-        in.skipChildren();
     }
 
     private void problems(JsonParser in) throws IOException {
         if (in.currentToken() != JsonToken.START_ARRAY) {
-            in.skipChildren();
             return;
         }
-        while (in.nextToken() == JsonToken.START_OBJECT) {
-            problem(in);
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            if (in.currentToken() == JsonToken.START_OBJECT) {
+                problem(in);
+            }
+            in.skipChildren();
         }
     }
 
@@ -113,8 +115,9 @@ public final class ProblemReader {
             switch (member) {
                 case "name" -> name = in.getValueAsString("");
                 case "detail" -> said = in.getValueAsString("");
-                default -> in.skipChildren();
+                default -> {}
             }
+            in.skipChildren();
         }
         if (problems.size() < Problems.PROBLEMS_MAX) {
             problems.add(new Problem(name, said));

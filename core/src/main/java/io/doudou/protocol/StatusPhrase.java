@@ -1,6 +1,6 @@
 package io.doudou.protocol;
 
-/** Reason phrases of HTTP errors (RFC 9110, 15; IANA); some, such as 425, have older names. */
+/** Reason phrases of HTTP errors (RFC 9110, 15; IANA); some, such as 413, have older names. */
 public final class StatusPhrase {
 
     private StatusPhrase() {}
@@ -30,7 +30,7 @@ public final class StatusPhrase {
             case 422 -> "Unprocessable Entity";
             case 423 -> "Locked";
             case 424 -> "Failed Dependency";
-            case 425 -> "Unordered Collection";
+            case 425 -> "Too Early";
             case 426 -> "Upgrade Required";
             case 428 -> "Precondition Required";
             case 429 -> "Too Many Requests";
