@@ -48,7 +48,8 @@ public record Terms(
     public Terms {
         check(queue.map(name -> !name.isBlank()).orElse(true), "a queue needs a name", queue);
         check(attemptsMax >= 1 && attemptsMax <= ATTEMPTS_MAX, "attempts: 1 to 1000", attemptsMax);
-        check(!backoff.isNegative() && !backoffMax.isNegative(), "back-off: not below 0", backoff);
+        check(!backoff.isNegative(), "back-off: not below 0", backoff);
+        check(!backoffMax.isNegative(), "maximum back-off: not below 0", backoffMax);
         check(timeLimit.isPositive(), "time limit: above 0", timeLimit);
         check(waitingMax >= 1 && waitingMax <= WAITING_MAX, "waiting: 1 to 1000000", waitingMax);
         check(!drain.isNegative(), "drain: not below 0", drain);

@@ -34,6 +34,12 @@ class TermsTest {
     }
 
     @Test
+    void aRefusalShowsTheValueThatIsWrong() {
+        assertThatThrownBy(() -> Terms.alone().backoff(Duration.ZERO, Duration.ofSeconds(-1)))
+                .hasMessage("maximum back-off: not below 0, but is PT-1S");
+    }
+
+    @Test
     void invalidTermsAreRefused() {
         var minus = Duration.ofSeconds(-1);
         for (ThrowingCallable wrong :
