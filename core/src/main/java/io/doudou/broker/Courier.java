@@ -248,13 +248,28 @@ public final class Courier implements AutoCloseable {
             return;
         }
         try {
-            var letter = DeadLetter.of(last, terms.queue(), failure.toString());
-            office.deadLetters().accept(DeadLetter.topic(topic), letter);
+            publishDeadLetter(last, failure);
             var what = "a message of " + topic + " is a dead letter after attempt ";
             LOG.log(Level.WARNING, what + last.attempt(), failure);
         } catch (RuntimeException unpublished) {
             unpublished.addSuppressed(failure);
             LOG.log(Level.WARNING, "cannot publish a dead letter of " + topic, unpublished);
+        }
+    }
+
+    /** The added headers may exceed a limit that the message itself is within. */
+    private void publishDeadLetter(Delivery last, Throwable failure) {
+        var deadTopic = DeadLetter.topic(topic);
+        try {
+            var letter = DeadLetter.of(last, terms.queue(), failure.toString());
+            office.deadLetters().accept(deadTopic, letter);
+        } catch (IllegalArgumentException refused) {
+            office.deadLetters().accept(deadTopic, last.message());
+            LOG.log(
+                    Level.WARNING,
+                    "a dead letter of {0} lacks the headers that say why: {1}",
+                    topic,
+                    refused.getMessage());
         }
     }
 

@@ -4,8 +4,9 @@ import java.util.Optional;
 
 /**
  * Dead letters: messages that a subscription could not process. They are published to the original
- * topic plus {@value #SUFFIX}, with headers that say why. A program that subscribes there can
- * correct the cause and republish them. A dead letter that fails in turn is only logged.
+ * topic plus {@value #SUFFIX}, with headers that say why unless those exceed a limit. A program
+ * that subscribes there can correct the cause and republish them. A dead letter that fails in turn
+ * is only logged.
  */
 public final class DeadLetter {
 

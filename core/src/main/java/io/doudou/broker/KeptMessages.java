@@ -9,8 +9,8 @@ import java.time.Duration;
 /**
  * The dispatcher for brokers that store messages until they are acknowledged: a {@link Courier}
  * that also says which messages to acknowledge. Publishing a dead letter is retried until it
- * succeeds or the subscription ends, because the message would otherwise be lost. One thread
- * delivers; any thread may close it.
+ * succeeds, the broker {@linkplain #isRefused refuses} it, or the subscription ends, because the
+ * message would otherwise be lost. One thread delivers; any thread may close it.
  */
 public final class KeptMessages implements AutoCloseable {
 
@@ -24,6 +24,9 @@ public final class KeptMessages implements AutoCloseable {
 
     /** Whether publishing the last dead letter failed. Confined to the delivering thread. */
     private boolean isUnpublished;
+
+    /** Whether it failed because the broker refuses it. Confined to the delivering thread. */
+    private boolean isRefused;
 
     /**
      * Creates a dispatcher.
@@ -42,7 +45,17 @@ public final class KeptMessages implements AutoCloseable {
     /** Delivers a message; returns true to acknowledge it, false to leave it with the broker. */
     public boolean isProcessed(Message message) {
         isUnpublished = false;
+        isRefused = false;
         return courier.deliver(message) != Outcome.RETURNED && !isUnpublished;
+    }
+
+    /**
+     * Whether the last message was not processed because the broker refuses its dead letter with an
+     * {@link IllegalArgumentException}, for example as too large. Delivering it again will not
+     * help, so skip it where it would block the following messages.
+     */
+    public boolean isRefused() {
+        return isRefused;
     }
 
     /** Publishes a dead letter; returns whether to acknowledge its message. */
@@ -53,11 +66,15 @@ public final class KeptMessages implements AutoCloseable {
 
     private void publishDeadLetter(String deadTopic, Message letter) {
         isUnpublished = true;
+        isRefused = false;
         for (var wait = RETRY_MIN; ; wait = RETRY_MAX) {
             try {
                 office.deadLetters().accept(deadTopic, letter);
                 isUnpublished = false;
                 return;
+            } catch (IllegalArgumentException refused) {
+                isRefused = true;
+                throw refused;
             } catch (Cancelled stopped) {
                 throw stopped;
             } catch (ServiceException away) {

@@ -350,7 +350,7 @@ final class LogSubscription implements Subscription {
         }
         var isProcessed = false;
         try {
-            isProcessed = dispatcher.isProcessed(next.message());
+            isProcessed = dispatcher.isProcessed(next.message()) || isSkipped(next);
         } finally {
             backlog.done(isProcessed);
         }
@@ -361,6 +361,19 @@ final class LogSubscription implements Subscription {
         if (isPaused && backlog.isLow()) {
             wake();
         }
+    }
+
+    /** A message whose dead letter Kafka refuses would block its partition for ever. */
+    private boolean isSkipped(Backlog.Item failed) {
+        if (!dispatcher.isRefused()) {
+            return false;
+        }
+        LOG.log(
+                Level.WARNING,
+                "a message of %s is dropped (partition %d, offset %d): its dead letter is refused"
+                        .formatted(
+                                topic, failed.partition().partition(), failed.next().offset() - 1));
+        return true;
     }
 
     private void wake() {

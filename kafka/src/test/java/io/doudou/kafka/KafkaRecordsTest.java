@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
 import io.doudou.broker.Terms;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** Programs that use the bare client library read our messages, and we read theirs. */
 @Timeout(180)
@@ -79,6 +81,31 @@ class KafkaRecordsTest {
                     .singleElement()
                     .asString()
                     .contains("partition 0, offset 0", "1048577 bytes");
+        }
+    }
+
+    @Test
+    void aRecordThatIsTooLargeForADeadLetterIsSkippedWithAWarningThatSaysWhereItIs()
+            throws Exception {
+        KafkaServer.shared()
+                .createTopic(settings, "orders.dead", Map.of("max.message.bytes", "10000"));
+        Receiver choosy =
+                each -> {
+                    if (each.message().bodyBytes() > 10_000) {
+                        throw new IllegalStateException("on purpose");
+                    }
+                    got.add(each.message());
+                };
+        try (var broker = broker();
+                var log = new LogLines(LogSubscription.class)) {
+            broker.subscribe("orders", choosy, Terms.queue("billing").attempts(1));
+            broker.publish("orders", Message.of(new byte[20_000]));
+            broker.publish("orders", Message.of("next"));
+            assertThat(got.poll(30, TimeUnit.SECONDS)).extracting(Message::text).isEqualTo("next");
+            assertThat(log.with("its dead letter is refused"))
+                    .singleElement()
+                    .asString()
+                    .contains("WARNING", "partition 0, offset 0");
         }
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 
 /** Messages that always fail, while dead letters cannot be published at first. */
 class KeptMessagesTest {
@@ -37,8 +38,29 @@ class KeptMessagesTest {
         assertThat(topics).containsExactly("orders.dead");
     }
 
+    @Test
+    void aDeadLetterWhoseHeadersExceedALimitIsPublishedWithoutThem() {
+        var letters = new ArrayList<Message>();
+        BiConsumer<String, Message> limited =
+                (_, letter) -> {
+                    if (letter.bytes() > 10) {
+                        throw new IllegalArgumentException("too large");
+                    }
+                    letters.add(letter);
+                };
+        try (var messages = messages(limited)) {
+            assertThat(messages.isProcessed(Message.of("1"))).isTrue();
+            assertThat(messages.isProcessed(Message.of("too large by itself"))).isFalse();
+        }
+        assertThat(letters).map(Message::text).containsExactly("1");
+    }
+
     private KeptMessages messages() {
-        var office = new Courier.Office(this::publish, Ticker.system(), new Random(1));
+        return messages(this::publish);
+    }
+
+    private static KeptMessages messages(BiConsumer<String, Message> deadLetters) {
+        var office = new Courier.Office(deadLetters, Ticker.system(), new Random(1));
         return new KeptMessages(
                 office,
                 "orders",
