@@ -4,6 +4,8 @@ import io.doudou.broker.Courier.Outcome;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 
 /**
@@ -13,6 +15,8 @@ import java.time.Duration;
  * message would otherwise be lost. One thread delivers; any thread may close it.
  */
 public final class KeptMessages implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(KeptMessages.class.getName());
 
     private static final Duration RETRY_MIN = Duration.ofMillis(100);
     private static final Duration RETRY_MAX = Duration.ofSeconds(1);
@@ -81,6 +85,11 @@ public final class KeptMessages implements AutoCloseable {
                 if (isEnding) {
                     throw away;
                 }
+                LOG.log(
+                        wait.equals(RETRY_MIN) ? Level.WARNING : Level.DEBUG,
+                        "messages of {0} wait until a dead letter is published, retrying: {1}",
+                        topic,
+                        away.getMessage());
                 rest(wait);
             }
         }
@@ -105,5 +114,11 @@ public final class KeptMessages implements AutoCloseable {
     public void close() {
         end();
         courier.close();
+    }
+
+    /** Like {@link #close()}, but waits at most {@code grace} for the running attempt. */
+    public void close(Duration grace) {
+        end();
+        courier.close(grace);
     }
 }

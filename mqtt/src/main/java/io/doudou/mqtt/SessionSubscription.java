@@ -1,6 +1,7 @@
 package io.doudou.mqtt;
 
 import io.doudou.broker.Courier;
+import io.doudou.broker.KeptMessages;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
@@ -56,8 +57,8 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private final Terms terms;
     private final MqttConnection connection;
     private final Ticker ticker;
-    private final Courier courier;
-    private final Courier last;
+    private final KeptMessages dispatcher;
+    private final KeptMessages last;
     private final Worker receiving;
     private final Worker connecting;
     private final Reception reception;
@@ -99,8 +100,8 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         this.topic = topic;
         this.terms = terms;
         this.ticker = ticker;
-        this.courier = new Courier(office, topic, receiver, terms);
-        this.last = new Courier(office, topic, receiver, terms);
+        this.dispatcher = new KeptMessages(office, topic, receiver, terms);
+        this.last = new KeptMessages(office, topic, receiver, terms);
         this.arrivals = new WaitingMessages(broker.budget());
         this.endMark = endMark(id);
         this.timeout = settings.get(MqttOptions.TIMEOUT);
@@ -137,7 +138,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             reception.failed(away);
             cuts.release();
         } catch (RuntimeException refused) {
-            courier.close();
+            dispatcher.close();
             last.close();
             connection.close();
             throw refused;
@@ -229,9 +230,13 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             expectFewer();
             return;
         }
-        var isDone = arrival.topic().equals(endMark) || isProcessed(arrival);
-        if (!isDone) {
-            isLeft = true;
+        var isDone = false;
+        try {
+            isDone = arrival.topic().equals(endMark) || isProcessed(arrival);
+        } finally {
+            if (!isDone) {
+                isLeft = true;
+            }
         }
         if (isDone && arrival.connection() == connections.get()) {
             connection.acknowledge(arrival.message());
@@ -279,10 +284,12 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             return true;
         }
         var message = read.get();
-        if (courier.deliver(message) != Courier.Outcome.RETURNED) {
-            return true;
-        }
-        return isPassedOn(message) || last.deliver(message) != Courier.Outcome.RETURNED;
+        return isSettled(dispatcher, message) || isPassedOn(message) || isSettled(last, message);
+    }
+
+    /** Messages whose dead letters are refused would use up the prefetch limit for ever. */
+    private static boolean isSettled(KeptMessages by, Message message) {
+        return by.isProcessed(message) || by.isRefused();
     }
 
     /** Reads a message; empty, with a line in the log, when it exceeds a limit. */
@@ -317,14 +324,15 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         if (receiving.isCurrent()) {
             // The current message must still be acknowledged.
             isStopped = true;
-            courier.close();
+            dispatcher.close(terms.drain());
+            last.end();
             return;
         }
         try {
             connection.unsubscribe(filters);
             broker.send(endMark, END);
             if (!passedOn.isEmpty()) {
-                courier.close(left(end));
+                dispatcher.close(left(end));
             }
             var _ = ended.await(left(end).toNanos(), TimeUnit.NANOSECONDS);
         } catch (ServiceException | IllegalArgumentException away) {
@@ -336,7 +344,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        courier.close(left(end));
+        dispatcher.close(left(end));
         last.close(left(end));
         disconnect();
     }

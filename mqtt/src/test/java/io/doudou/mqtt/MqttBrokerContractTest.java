@@ -1,13 +1,24 @@
 package io.doudou.mqtt;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import io.doudou.broker.Broker;
+import io.doudou.broker.Courier;
+import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
+import io.doudou.broker.Terms;
+import io.doudou.fault.Unreachable;
+import io.doudou.task.Workers;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 
 /** A broker on a real server. */
 class MqttBrokerContractTest extends BrokerContract {
@@ -40,5 +51,37 @@ class MqttBrokerContractTest extends BrokerContract {
     @Override
     protected boolean keeps(Promise promise) {
         return false;
+    }
+
+    @Test
+    void aDeadLetterIsPublishedAgainUntilThatSucceeds() {
+        var attempts = new AtomicInteger();
+        BiConsumer<String, Message> deadLetters =
+                (_, _) -> {
+                    if (attempts.incrementAndGet() == 1) {
+                        throw new Unreachable("away for a moment");
+                    }
+                };
+        Receiver failing =
+                _ -> {
+                    throw new IllegalStateException("on purpose");
+                };
+        var ticker = Ticker.system();
+        try (var broker = new MqttBroker(server.settings(), ticker, new Random());
+                var subscription =
+                        new SessionSubscription(
+                                broker,
+                                server.settings(),
+                                "failing",
+                                "refunds",
+                                failing,
+                                Terms.alone().attempts(1),
+                                new Courier.Office(deadLetters, ticker, new Random()),
+                                ticker,
+                                new Workers(ticker))) {
+            subscription.begin();
+            broker.publish("refunds", Message.of("1"));
+            eventually(() -> attempts.get() == 2);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.pubsub;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
+import io.doudou.broker.KeptMessages;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
@@ -93,12 +94,12 @@ public final class PubsubBroker implements Broker {
                 terms.queue()
                         .map(queue -> names.queue(topic, queue))
                         .orElseGet(() -> names.alone(topic, random.nextLong()));
-        var courier = new Courier(office, topic, receiver, terms);
+        var dispatcher = new KeptMessages(office, topic, receiver, terms);
         var subscription =
                 new SharedSubscription(
                         new SharedSubscription.Place(topic, names.topic(topic), name),
                         terms,
-                        courier,
+                        dispatcher,
                         new SharedSubscription.Owner(
                                 connections, requests, workers, lease, ticker, this::forget));
         subscription.begin();

@@ -11,7 +11,7 @@ import com.google.protobuf.util.Durations;
 import com.google.pubsub.v1.ExpirationPolicy;
 import com.google.pubsub.v1.PubsubMessage;
 
-import io.doudou.broker.Courier;
+import io.doudou.broker.KeptMessages;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Reception;
@@ -77,7 +77,7 @@ final class SharedSubscription implements Subscription {
 
     private final Place place;
     private final Terms terms;
-    private final Courier courier;
+    private final KeptMessages dispatcher;
     private final Owner owner;
     private final Worker receiving;
     private final Reception reception;
@@ -108,10 +108,10 @@ final class SharedSubscription implements Subscription {
             Ticker ticker,
             Consumer<SharedSubscription> forget) {}
 
-    SharedSubscription(Place place, Terms terms, Courier courier, Owner owner) {
+    SharedSubscription(Place place, Terms terms, KeptMessages dispatcher, Owner owner) {
         this.place = place;
         this.terms = terms;
-        this.courier = courier;
+        this.dispatcher = dispatcher;
         this.owner = owner;
         this.idleSince = owner.ticker().nanos();
         this.receiving = owner.workers().create("pubsub-" + place.topic(), this::receive);
@@ -124,12 +124,12 @@ final class SharedSubscription implements Subscription {
             subscribe();
         } catch (ServiceException failure) {
             if (Requests.isRefusal(failure)) {
-                courier.close();
+                dispatcher.close();
                 throw failure;
             }
             reception.failed(failure);
         } catch (RuntimeException refused) {
-            courier.close();
+            dispatcher.close();
             throw refused;
         }
         receiving.start();
@@ -308,7 +308,8 @@ final class SharedSubscription implements Subscription {
                     tooLarge.getMessage());
             return true;
         }
-        return courier.deliver(message) != Courier.Outcome.RETURNED;
+        // A message whose dead letter is refused would block its ordering key until it expires.
+        return dispatcher.isProcessed(message) || dispatcher.isRefused();
     }
 
     @Override
@@ -324,7 +325,7 @@ final class SharedSubscription implements Subscription {
         var end = owner.ticker().nanos() + terms.drain().toNanos();
         if (delivering.isHeldByCurrentThread()) {
             // The current message must still be acknowledged.
-            courier.close();
+            dispatcher.close(terms.drain());
             Thread.ofVirtual().start(() -> end(end));
             return;
         }
@@ -359,7 +360,7 @@ final class SharedSubscription implements Subscription {
     }
 
     private void end(long end) {
-        courier.close(Duration.ofNanos(Math.max(0, end - owner.ticker().nanos())));
+        dispatcher.close(Duration.ofNanos(Math.max(0, end - owner.ticker().nanos())));
         try {
             if (delivering.tryLock(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
                 delivering.unlock();

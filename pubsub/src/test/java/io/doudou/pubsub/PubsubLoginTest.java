@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
 import io.doudou.broker.Terms;
 import io.doudou.fault.Unreachable;
@@ -157,6 +158,25 @@ class PubsubLoginTest {
             proxy.allowAll();
             assertThat(got.take()).isEqualTo("1");
             eventually(() -> !isFailing(broker));
+        }
+    }
+
+    @Test
+    void aDeadLetterIsPublishedAgainUntilThatSucceeds() throws Exception {
+        var dead = ConcurrentHashMap.<String>newKeySet();
+        Receiver failing =
+                _ -> {
+                    proxy.refuse(Status.PERMISSION_DENIED, "Publish");
+                    throw new IllegalStateException("on purpose");
+                };
+        try (var broker = open(settings)) {
+            broker.subscribe(
+                    "orders.dead", each -> dead.add(each.message().text()), Terms.queue("a"));
+            broker.subscribe("orders", failing, Terms.queue("a").attempts(1));
+            broker.publish("orders", Message.of("1"));
+            eventually(() -> !proxy.refused("Publish").isEmpty());
+            proxy.allowAll();
+            eventually(() -> dead.contains("1"));
         }
     }
 
