@@ -1,6 +1,7 @@
 package io.doudou.gosd;
 
 import io.doudou.fault.Unreachable;
+import io.doudou.option.Setting;
 import io.doudou.redis.list.UniqueName;
 import io.doudou.time.Ticker;
 
@@ -11,6 +12,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Stores the service list in a database table: in a SQLite file that the processes of one machine
@@ -23,6 +25,14 @@ public final class JdbcDriver implements Driver {
 
     private static final String TABLE =
             "create table if not exists gosd (name varchar(255) primary key, url varchar(2000))";
+
+    /** The parameters of a URL, in the notations of various drivers. */
+    private static final Pattern PARAMETERS = Pattern.compile("(?s)(?:[?;]|\\w*=).*");
+
+    /** The rest of a URL after {@code jdbc:} and the name of the driver. */
+    private static final Pattern AFTER_DRIVER = Pattern.compile("(?s)^((?:\\w+:){0,2}).*");
+
+    private static final Pattern PASSWORD = Pattern.compile("(?i)(password=|pwd=)\\S*");
 
     private final String database;
     private final Ticker ticker;
@@ -99,10 +109,31 @@ public final class JdbcDriver implements Driver {
             }
             return use.use(connection);
         } catch (SQLException failure) {
-            throw new Unreachable(
-                    "the list in %s cannot be used: %s".formatted(database, failure.getMessage()),
-                    failure);
+            throw unusable(failure);
         }
+    }
+
+    /** Drivers quote the URL in some exceptions, which then must not be logged as a cause. */
+    private Unreachable unusable(SQLException failure) {
+        var message = "the list in %s cannot be used: %s".formatted(name(), masked(failure));
+        for (var each : failure) {
+            if (!masked(each).equals(String.valueOf(each.getMessage()))) {
+                return new Unreachable(message);
+            }
+        }
+        return new Unreachable(message, failure);
+    }
+
+    private String masked(Throwable failure) {
+        var text = String.valueOf(failure.getMessage()).replace(database, name());
+        return PASSWORD.matcher(text).replaceAll("$1" + Setting.MASK);
+    }
+
+    /** The URL without the parts that may hold a password, which may stand before any {@code @}. */
+    private String name() {
+        return database.contains("@")
+                ? AFTER_DRIVER.matcher(database).replaceFirst("$1")
+                : PARAMETERS.matcher(database).replaceFirst("");
     }
 
     private interface Use<T> {

@@ -10,6 +10,8 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +90,27 @@ class JdbcDriverTest {
         assertThatThrownBy(() -> new JdbcDriver("jdbc:none:", Ticker.system()).get())
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("jdbc:none:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "//db/shop?user=shop&password=secret",
+                "//db:1/shop?password=a@secret",
+                "//db;user=shop;password=secret",
+                "//db/shop:password=secret;",
+                "//shop:secret?secret@db/shop",
+                "thin:shop/secret@db"
+            })
+    void aPasswordInTheUrlIsInNoException(String rest) {
+        var failure =
+                assertThatThrownBy(new JdbcDriver("jdbc:none:" + rest, Ticker.system())::get)
+                        .isInstanceOf(Unreachable.class)
+                        .hasMessageContainingAll("jdbc:none:", "No suitable driver")
+                        .actual();
+        for (var each = failure; each != null; each = each.getCause()) {
+            assertThat(each).hasMessageNotContaining("secret");
+        }
     }
 
     private void isRefused(Driver driver, String reason) {
