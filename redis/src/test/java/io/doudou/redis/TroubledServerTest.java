@@ -13,6 +13,9 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.option.RedisOptions;
+import io.doudou.redis.stream.TopicStream;
+import io.doudou.redis.wire.Redis;
+import io.doudou.redis.wire.Server;
 import io.doudou.task.WorkerStatus;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.time.Ticker;
@@ -20,8 +23,10 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,6 +85,21 @@ class TroubledServerTest {
                 assertThat(AwayTest.ids(here)).as("what was known").containsExactly("a");
                 got.clear();
                 eventually(SOON, () -> isHeard(broker, got));
+            }
+        }
+    }
+
+    @Test
+    void readingPendingMessagesFromAServerThatHangsTimesOut() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
+            try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system());
+                    var connection = redis.open()) {
+                var stream = new TopicStream(redis, "orders", 10);
+                var member = TopicStream.member(Optional.empty(), "a");
+                server.ask("CLIENT", "PAUSE", "5000", "ALL");
+                assertThatThrownBy(() -> stream.read(connection, member, "0", 1, Duration.ZERO))
+                        .isInstanceOf(SocketTimeoutException.class);
             }
         }
     }

@@ -77,23 +77,24 @@ public final class Connection implements AutoCloseable {
 
     /** Waits for the next reply without a timeout; it may be an error reply. */
     public Reply await() throws IOException {
-        return await(Duration.ZERO);
+        return read(0);
     }
 
     /**
-     * Waits for the reply to a blocking command.
+     * Waits for the reply to a command that may block.
      *
-     * @param blocking the blocking time, to which the normal reply timeout is added; zero for no
-     *     limit
+     * @param blocking the blocking time, to which the normal reply timeout is added
      */
     public Reply await(Duration blocking) throws IOException {
-        var usual = server.millis();
-        var limit = blocking.isZero() ? 0 : Math.addExact(usual, (int) blocking.toMillis());
-        socket.setSoTimeout(limit);
+        return read(Math.addExact(server.millis(), (int) blocking.toMillis()));
+    }
+
+    private Reply read(int timeoutMillis) throws IOException {
+        socket.setSoTimeout(timeoutMillis);
         try {
             return in.read();
         } finally {
-            restore(usual);
+            restore(server.millis());
         }
     }
 
