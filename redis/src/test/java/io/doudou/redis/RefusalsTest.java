@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.ServiceLoader;
@@ -124,6 +127,26 @@ class RefusalsTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("&gosd:changes");
             assertThat(server.ask("KEYS", "*").list()).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeStaysRegisteredWhenRegisteringItAgainIsRefused() {
+        server.ask("ACL", "SETUSER", "clerk", "on", ">pw", "~*", "&*", "+@all");
+        var clerk =
+                server.settings()
+                        .with(RedisOptions.USER, "clerk")
+                        .with(RedisOptions.PASSWORD, "pw")
+                        .with(RedisOptions.REFRESH, Duration.ofMillis(200));
+        try (var registry = open(clerk)) {
+            registry.register(AwayTest.service("users", "a"));
+            server.ask("ACL", "SETUSER", "clerk", "-hset");
+            assertThatThrownBy(() -> registry.register(AwayTest.service("users", "a")))
+                    .hasMessageContaining("NOPERM");
+            server.ask("ACL", "SETUSER", "clerk", "+hset");
+            // As when its lease ends.
+            server.ask("DEL", "gosd");
+            eventually(() -> server.ask("HLEN", "gosd").number() == 1);
         }
     }
 

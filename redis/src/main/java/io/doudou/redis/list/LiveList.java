@@ -163,7 +163,8 @@ public final class LiveList implements AutoCloseable {
     }
 
     /**
-     * Adds an entry of this process, or updates its details when it exists.
+     * Adds an entry of this process, or updates its details when it exists. After a failure an
+     * existing entry stays as it was.
      *
      * @return false when another process has an entry of this name
      * @throws ServiceException when the server refuses, or is required and cannot be reached
@@ -171,8 +172,8 @@ public final class LiveList implements AutoCloseable {
     public boolean add(Entry entry) {
         lock();
         try {
-            var isNew = own.put(entry.field(), entry) == null;
-            var isDone = false;
+            var isNew = !own.containsKey(entry.field());
+            boolean isDone;
             try {
                 isDone = isNew ? list.add(entry) : update(entry);
             } catch (Cancelled | Refusal refused) {
@@ -184,12 +185,9 @@ public final class LiveList implements AutoCloseable {
                     throw away;
                 }
                 pokes.release();
-            } finally {
-                if (!isDone) {
-                    own.remove(entry.field());
-                }
             }
             if (isDone) {
+                own.put(entry.field(), entry);
                 replace(listing.with(own));
             }
             return isDone;
