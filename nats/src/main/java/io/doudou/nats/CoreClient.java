@@ -41,9 +41,10 @@ final class CoreClient implements Carrier {
         this.budget = budget;
         this.link = link;
         this.form = settings.get(NatsOptions.FORM);
+        var patience = settings.get(NatsOptions.CONNECT_TIMEOUT);
         this.office =
                 new Courier.Office(
-                        (topic, outgoing) -> hand(topic, outgoing, Duration.ZERO), ticker, random);
+                        (topic, outgoing) -> hand(topic, outgoing, patience), ticker, random);
     }
 
     @Override
@@ -54,8 +55,9 @@ final class CoreClient implements Carrier {
                     case HEADERS -> MessageEncoding.write(subject, message).build();
                     case MICRO -> MessageEncoding.writeJson(subject, message, Map.of()).build();
                 };
+        var connection = link.connection(timeout);
         link.requireSize(outgoing);
-        link.connection(timeout).publish(outgoing);
+        connection.publish(outgoing);
     }
 
     @Override

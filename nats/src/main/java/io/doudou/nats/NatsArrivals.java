@@ -195,8 +195,9 @@ final class NatsArrivals implements Transport.Arrivals {
             io.nats.client.Message request, Message response, Map<String, String> ours) {
         try {
             var reply = reply(request, response, ours);
+            var connection = link.connection();
             link.requireSize(reply);
-            link.connection().publish(reply);
+            connection.publish(reply);
         } catch (IllegalArgumentException tooLarge) {
             var why = Map.of(NatsTransport.FAILED, tooLarge.toString());
             link.connection().publish(reply(request, Message.of(""), why));

@@ -471,9 +471,14 @@ final class ServerConnection implements AutoCloseable {
         return isNew;
     }
 
-    /** Checks that a message with its headers is not larger than the server allows. */
+    /**
+     * Checks that a message with its headers is not larger than the server allows. Does not wait
+     * for a connection, because only the caller knows how long it may.
+     *
+     * @throws Unreachable when there is no connection
+     */
     void requireSize(Message message) {
-        var most = connection().getMaxPayload();
+        var most = connection(Duration.ZERO).getMaxPayload();
         var headers = message.getHeaders();
         var size = message.getData().length + (headers == null ? 0 : headers.serializedLength());
         if (most > 0 && size > most) {

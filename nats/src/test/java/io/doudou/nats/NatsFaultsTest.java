@@ -406,6 +406,21 @@ class NatsFaultsTest {
     }
 
     @Test
+    void withoutStreamsAPublisherDoesNotWaitPastItsDeadlineForAConnection() {
+        server = NatsServer.prepare();
+        var settings =
+                server.settings()
+                        .with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE)
+                        .with(NatsOptions.CONNECT_TIMEOUT, Duration.ofSeconds(10));
+        try (var broker = broker(settings)) {
+            var began = Ticker.system().nanos();
+            assertThatThrownBy(() -> within(SHORT, broker)).isInstanceOf(Unreachable.class);
+            assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
+                    .isLessThan(Duration.ofSeconds(5));
+        }
+    }
+
+    @Test
     void aServerWithoutStreamsSaysHowToGetThem() {
         server = NatsServer.startWithoutStreams();
         try (var broker = broker(impatient(server))) {
