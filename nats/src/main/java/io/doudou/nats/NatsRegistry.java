@@ -21,10 +21,12 @@ import io.nats.client.impl.NatsMessage;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -109,7 +111,10 @@ public final class NatsRegistry implements Registry {
     // Guarded by "this", on which look-ups wait.
     private final Map<Key, Service> own = new LinkedHashMap<>();
     private final Map<String, ServiceNodes> followed = new LinkedHashMap<>();
-    private final TreeSet<String> listed = new TreeSet<>();
+
+    /** The service names that each running {@link #list} has received, by its thread. */
+    private final Map<Thread, Set<String>> listings = new HashMap<>();
+
     private long graceEndNanos;
     private boolean closed;
 
@@ -286,9 +291,14 @@ public final class NatsRegistry implements Registry {
         var connection = link.connection();
         synchronized (this) {
             requireOpen();
-            listed.clear();
-            ask(connection, lists, ServiceJson.query());
-            await(ticker.nanos(), () -> Long.MIN_VALUE / 2 + ticker.nanos());
+            var listed = new TreeSet<String>();
+            listings.put(Thread.currentThread(), listed);
+            try {
+                ask(connection, lists, ServiceJson.query());
+                await(ticker.nanos(), () -> Long.MIN_VALUE / 2 + ticker.nanos());
+            } finally {
+                listings.remove(Thread.currentThread());
+            }
             own.keySet().forEach(each -> listed.add(each.service()));
             return List.copyOf(listed);
         }
@@ -380,7 +390,9 @@ public final class NatsRegistry implements Registry {
             ServiceJson.readSaying(message.getData())
                     .ifPresent(saying -> changed(saying, home(message)));
         } else if (subject.equals(lists)) {
-            ServiceJson.readService(message.getData()).map(Service::name).ifPresent(listed::add);
+            ServiceJson.readService(message.getData())
+                    .ifPresent(
+                            service -> listings.values().forEach(each -> each.add(service.name())));
         } else {
             ServiceJson.readService(message.getData())
                     .ifPresent(service -> present(service, home(message)));

@@ -1,5 +1,6 @@
 package io.doudou.nats;
 
+import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,7 @@ import io.doudou.option.Settings;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 import io.nats.client.Message;
 import io.nats.client.Nats;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -150,6 +153,38 @@ class NatsRegistryServerTest {
             assertThat(queries).hasSizeBetween(1, 2);
         }
         listener.close();
+    }
+
+    @Test
+    void aListKeepsItsResponsesWhenAnotherOneBegins() throws Exception {
+        server = NatsServer.startWithoutStreams();
+        var ticker = new ManualTicker();
+        var patience = Duration.ofSeconds(20);
+        var other = Nats.connect(server.url());
+        var queries = other.subscribe(NatsRegistry.QUERY);
+        other.flush(patience);
+        try (var registry = new NatsRegistry(server.settings(), ticker)) {
+            registry.register(USERS);
+            var first = new FutureTask<>(registry::list);
+            Thread.ofVirtual().start(first);
+            var orders = Service.of("orders", List.of(node("orders-1", "http://127.0.0.1:6061")));
+            other.publish(queries.nextMessage(patience).getReplyTo(), ServiceJson.write(orders));
+            // The registry responds to this query after it has read that response.
+            var users = ServiceJson.query("users");
+            assertThat(other.request(NatsRegistry.QUERY, users, patience)).isNotNull();
+            assertThat(queries.nextMessage(patience).getData()).isEqualTo(users);
+            var second = new FutureTask<>(registry::list);
+            Thread.ofVirtual().start(second);
+            assertThat(queries.nextMessage(patience)).isNotNull();
+            eventually(
+                    () -> {
+                        ticker.advance(Duration.ofSeconds(1));
+                        return first.isDone() && second.isDone();
+                    });
+            assertThat(first.get()).containsExactly("orders", "users");
+            assertThat(second.get()).containsExactly("users");
+        }
+        other.close();
     }
 
     @Test
