@@ -230,6 +230,16 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             expectFewer();
             return;
         }
+        try {
+            settle(arrival);
+        } finally {
+            if (isStopped) {
+                stop();
+            }
+        }
+    }
+
+    private void settle(Arrival arrival) {
         var isDone = false;
         try {
             isDone = arrival.topic().equals(endMark) || isProcessed(arrival);
@@ -243,10 +253,6 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         }
         if (arrival.topic().equals(endMark)) {
             (arrival.message().getPayload().length == 0 ? ended : begun).countDown();
-        }
-        if (isStopped) {
-            passOnTheRest();
-            disconnect();
         }
     }
 
@@ -263,6 +269,16 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             openSession();
         } catch (ServiceException | IllegalArgumentException away) {
             LOG.log(Level.DEBUG, "{0} ends without its last messages: {1}", topic, away);
+        }
+    }
+
+    /** Ends a subscription that its receiver has closed, also while the server is down. */
+    private void stop() {
+        try {
+            passOnTheRest();
+        } finally {
+            last.close();
+            disconnect();
         }
     }
 

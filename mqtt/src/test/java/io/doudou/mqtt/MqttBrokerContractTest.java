@@ -6,6 +6,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
+import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
 import io.doudou.fault.Unreachable;
 import io.doudou.task.Workers;
@@ -16,7 +17,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
@@ -82,6 +88,40 @@ class MqttBrokerContractTest extends BrokerContract {
             subscription.begin();
             broker.publish("refunds", Message.of("1"));
             eventually(() -> attempts.get() == 2);
+        }
+    }
+
+    @Test
+    void aReceiverThatClosesItsSubscriptionLeavesNoThreadBehind() {
+        var ticker = new TimeLimitThreads(ConcurrentHashMap.newKeySet());
+        try (var broker = new MqttBroker(server.settings(), ticker, new Random())) {
+            var own = new CompletableFuture<Subscription>();
+            own.complete(broker.subscribe("returns", _ -> own.join().close(), Terms.alone()));
+            eventually(() -> ticker.threads().size() == 2);
+            broker.publish("returns", Message.of("1"));
+            eventually(() -> ticker.threads().stream().noneMatch(Thread::isAlive));
+        }
+    }
+
+    /** The machine's clock, which collects the virtual threads that watch time limits. */
+    private record TimeLimitThreads(Set<Thread> threads) implements Ticker {
+
+        @Override
+        public long nanos() {
+            return Ticker.system().nanos();
+        }
+
+        @Override
+        public Instant now() {
+            return Ticker.system().now();
+        }
+
+        @Override
+        public void sleep(Duration duration) throws InterruptedException {
+            if (Thread.currentThread().getName().startsWith("doudou-time-limits-")) {
+                threads.add(Thread.currentThread());
+            }
+            Ticker.system().sleep(duration);
         }
     }
 }
