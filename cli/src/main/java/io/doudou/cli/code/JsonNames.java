@@ -1,6 +1,7 @@
 package io.doudou.cli.code;
 
 import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
@@ -81,7 +82,8 @@ public final class JsonNames {
     private void name(VariableTree component) {
         var quoted = "\"" + names.apply(component.getName().toString()) + "\"";
         for (var annotation : component.getModifiers().getAnnotations()) {
-            if (annotation.getAnnotationType().toString().endsWith("JsonName")) {
+            var type = annotation.getAnnotationType().toString();
+            if (type.equals("JsonName") || type.equals(ANNOTATION)) {
                 replace(annotation, quoted);
                 return;
             }
@@ -93,8 +95,10 @@ public final class JsonNames {
     private void replace(AnnotationTree annotation, String quoted) {
         var arguments = annotation.getArguments();
         if (!arguments.isEmpty()) {
-            int end = (int) positions.getEndPosition(unit, arguments.getFirst());
-            int start = file.lastIndexOf('"', file.lastIndexOf('"', end - 1) - 1);
+            var argument = arguments.getFirst();
+            var value = argument instanceof AssignmentTree named ? named.getExpression() : argument;
+            int start = start(value);
+            int end = (int) positions.getEndPosition(unit, value);
             if (!file.substring(start, end).equals(quoted)) {
                 edits.add(new Edit(start, end, quoted));
             }
