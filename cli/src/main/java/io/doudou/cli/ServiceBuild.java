@@ -52,8 +52,7 @@ final class ServiceBuild {
 
     private void build(Project project, Maven maven, Map<Module, Libraries> libraries) {
         if (!Build.isPlain(project, Version.number())) {
-            maven.compile(project);
-            Build.markCurrent(project);
+            Build.withMaven(project, maven);
             return;
         }
         try (var javac = new Javac()) {

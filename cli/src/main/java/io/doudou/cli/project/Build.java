@@ -8,7 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +48,6 @@ public final class Build {
     private final Project project;
     private final Map<Module, Libraries> libraries;
     private final Javac javac;
-    private final Set<Module> changed = new HashSet<>();
 
     public Build(Project project, Map<Module, Libraries> libraries, Javac javac) {
         this.project = project;
@@ -119,15 +117,35 @@ public final class Build {
         }
     }
 
-    /** Marks all modules as built, after Maven has done it. */
-    public static void markCurrent(Project project) {
-        project.modules().forEach(Build::touch);
+    /**
+     * Compiles all modules with Maven, and marks them as built.
+     *
+     * @throws Failure with the compiler's messages
+     */
+    public static void withMaven(Project project, Maven maven) {
+        project.modules().forEach(Build::begin);
+        maven.compile(project);
+        project.modules().forEach(Build::finish);
     }
 
-    private static void touch(Module module) {
+    /** Removes the stamp, so that a build that fails or is killed is repeated. */
+    private static void begin(Module module) {
+        forget(module);
         try {
-            Files.createDirectories(module.stamp().getParent());
-            Files.write(module.stamp(), new byte[0]);
+            Files.createDirectories(module.startStamp().getParent());
+            Files.write(module.startStamp(), new byte[0]);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** The stamp gets the start time, so that sources changed since then are compiled again. */
+    private static void finish(Module module) {
+        try {
+            if (Files.exists(module.startStamp())) { // A build may clean the folder.
+                var started = Files.getLastModifiedTime(module.startStamp());
+                Files.setLastModifiedTime(Files.write(module.stamp(), new byte[0]), started);
+            }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
@@ -146,14 +164,13 @@ public final class Build {
      * changed classes.
      */
     public Outcome update() {
-        changed.clear();
         var messages = new ArrayList<Message>();
         var failed = false;
         for (var module : project.modules()) {
             if (failed) {
                 forget(module); // It would only repeat the errors, and is compiled when they are
                 // fixed.
-            } else if (!isCurrent(module) || seesChange(module)) {
+            } else if (!isCurrent(module)) {
                 var compilation = compile(module);
                 messages.addAll(compilation.messages());
                 failed = !compilation.succeeded();
@@ -177,23 +194,16 @@ public final class Build {
         }
     }
 
-    private boolean seesChange(Module module) {
-        return changed.stream()
-                .anyMatch(other -> libraries(module).toCompile().contains(other.classes()));
-    }
-
     private Libraries libraries(Module module) {
         return libraries.getOrDefault(module, Libraries.NONE);
     }
 
     private Compilation compile(Module module) {
-        // The time before the compilation, so that sources changed during it are compiled again.
-        touch(module);
+        begin(module);
         var compilation = compiled(module);
         if (compilation.succeeded()) {
             write(module, compilation);
-        } else {
-            forget(module);
+            finish(module);
         }
         return compilation;
     }
@@ -235,15 +245,24 @@ public final class Build {
         for (var file : Module.files(module.classes(), "")) {
             var path = module.classes().relativize(file).toString().replace('\\', '/');
             if (isMadeHere(path) && !kept.contains(path)) {
+                forgetDependents(module);
                 Files.delete(file);
-                changed.add(module);
             }
         }
         for (var output : compilation.classes().entrySet()) {
-            if (put(module.classes().resolve(output.getKey()), output.getValue())) {
-                changed.add(module);
+            var file = module.classes().resolve(output.getKey());
+            if (!hasContent(file, output.getValue())) {
+                forgetDependents(module);
+                put(file, output.getValue());
             }
         }
+    }
+
+    /** Runs before a class changes, because the build may end before it reaches these modules. */
+    private void forgetDependents(Module module) {
+        project.modules().stream()
+                .filter(other -> libraries(other).toCompile().contains(module.classes()))
+                .forEach(Build::forget);
     }
 
     private static boolean isMadeHere(String path) {
@@ -259,18 +278,20 @@ public final class Build {
             }
         }
         for (var source : compilation.sources().entrySet()) {
-            put(folder.resolve(source.getKey()), source.getValue());
+            var file = folder.resolve(source.getKey());
+            if (!hasContent(file, source.getValue())) {
+                put(file, source.getValue());
+            }
         }
     }
 
-    /** Writes a file unless it has this content already. */
-    private static boolean put(Path file, byte[] content) throws IOException {
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
-            return false;
-        }
+    private static boolean hasContent(Path file, byte[] content) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
+    }
+
+    private static void put(Path file, byte[] content) throws IOException {
         Files.createDirectories(file.getParent());
         Files.write(file, content);
-        return true;
     }
 
     private static void copyResources(Module module) throws IOException {

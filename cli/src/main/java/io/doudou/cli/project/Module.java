@@ -49,9 +49,14 @@ public record Module(Path folder, Pom pom) {
         return folder.resolve("target/generated-sources/annotations");
     }
 
-    /** A file whose time is that of the last build of this module. */
+    /** A file whose time is the start of the last build; missing unless that build succeeded. */
     Path stamp() {
         return folder.resolve("target/doudou/built");
+    }
+
+    /** A file that is written when a build starts, to read the clock of the file system. */
+    Path startStamp() {
+        return folder.resolve("target/doudou/started");
     }
 
     /** The cached list of libraries. */

@@ -151,8 +151,7 @@ public final class WatchedService implements AutoCloseable {
     /** Compiles with Maven, which takes seconds longer but supports every POM. */
     private List<String> compileWithMaven() {
         try {
-            new Maven(shell).compile(project);
-            Build.markCurrent(project);
+            Build.withMaven(project, new Maven(shell));
             return List.of();
         } catch (Failure failure) {
             return failure.details();

@@ -1,0 +1,51 @@
+package io.doudou.cli.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Map;
+
+/** Only a build that has ended well counts as current. */
+class BuildTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void aBuildThatBreaksOffIsRepeated() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project />");
+        var project = Project.around(folder);
+        var sources = Files.createDirectories(project.modules().getFirst().sources());
+        var source = Files.writeString(sources.resolve("A.java"), "// \u00fc\n", ISO_8859_1);
+        backdate();
+
+        try (var javac = new Javac()) {
+            var build = new Build(project, Map.of(), javac);
+            assertThatThrownBy(build::update).hasMessageContaining("is not UTF-8");
+            assertThat(Build.isCurrent(project)).isFalse();
+
+            Files.delete(source);
+            backdate();
+            assertThat(build.update().succeeded()).isTrue();
+            assertThat(Build.isCurrent(project)).isTrue();
+        }
+    }
+
+    /** A file that was written in the same clock tick as the stamp counts as newer. */
+    private void backdate() throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
+            }
+        }
+    }
+}
