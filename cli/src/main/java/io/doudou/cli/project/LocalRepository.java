@@ -18,7 +18,10 @@ public record LocalRepository(Path folder) {
     private static final String PROPERTY = "-Dmaven.repo.local=";
 
     private static final Pattern SETTING =
-            Pattern.compile("<localRepository>\\s*([^<]*?)\\s*</localRepository>");
+            Pattern.compile("<localRepository>\\s*([^<\\s][^<]*?)\\s*</localRepository>");
+
+    /** Maven's own {@code settings.xml} has an example of the setting in a comment. */
+    private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
 
     /** The file in which Maven records the repositories that a library came from. */
     private static final String ORIGINS = "_remote.repositories";
@@ -44,7 +47,8 @@ public record LocalRepository(Path folder) {
     private static LocalRepository inSettings(Path folder, Path home) {
         try {
             var settings = folder.resolve("settings.xml");
-            var found = SETTING.matcher(Files.exists(settings) ? Files.readString(settings) : "");
+            var text = Files.exists(settings) ? Files.readString(settings) : "";
+            var found = SETTING.matcher(COMMENT.matcher(text).replaceAll(""));
             if (found.find()) {
                 var path = found.group(1).replace("${user.home}", home.toString());
                 return new LocalRepository(Path.of(path));

@@ -95,6 +95,23 @@ class InstallationTest {
     }
 
     @Test
+    void aSettingThatIsEmptyOrInACommentIsIgnored() throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve(".m2")).resolve("settings.xml"),
+                """
+                <settings>
+                  <!-- localRepository
+                  <localRepository>/path/to/local/repo</localRepository>
+                  -->
+                  <localRepository> </localRepository>
+                </settings>
+                """);
+
+        assertThat(LocalRepository.of(Map.of(), folder).folder())
+                .isEqualTo(folder.resolve(".m2/repository"));
+    }
+
+    @Test
     void theLibrariesOfANewProjectAreKnownWithoutMaven() throws IOException {
         var project = written("", "");
 
