@@ -1,5 +1,8 @@
 package io.doudou.image;
 
+import com.google.cloud.tools.jib.api.ImageReference;
+import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -99,6 +102,12 @@ record ImageOrder(
                 Optional.ofNullable(one.get("--login"))
                         .map(user -> new Login(user, needed(variables, PASSWORD))),
                 Path.of(needed(one, "--cache")));
+    }
+
+    /** Whether an image is in the target's registry. Docker Hub has several names, or none. */
+    boolean isInTargetRegistry(String image) throws InvalidImageReferenceException {
+        var registry = ImageReference.parse(image).getRegistry();
+        return registry.equals(ImageReference.parse(target).getRegistry());
     }
 
     private static String needed(Map<String, String> options, String name) {

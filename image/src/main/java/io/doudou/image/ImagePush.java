@@ -155,19 +155,16 @@ final class ImagePush {
         var reference = ImageReference.parse(name);
         var image = RegistryImage.named(reference);
         var known = CredentialRetrieverFactory.forImage(reference, this::log);
+        // The base image may come from another registry, which must not receive the password.
+        var isOfTarget = order.isInTargetRegistry(name);
         order.credentials()
-                .filter(_ -> isOfTarget(reference))
+                .filter(_ -> isOfTarget)
                 .map(it -> Credential.from(it.user(), it.password()))
                 .ifPresent(it -> image.addCredentialRetriever(known.known(it, "the options")));
         dockerFiles().forEach(it -> image.addCredentialRetriever(known.dockerConfig(it)));
         // Google's and Amazon's credential helpers, if installed. Using Google's library directly
         // would send requests to the cloud metadata address.
         return image.addCredentialRetriever(known.wellKnownCredentialHelpers());
-    }
-
-    /** The base image may come from another registry, which must not receive the password. */
-    private boolean isOfTarget(ImageReference reference) {
-        return order.target().startsWith(reference.getRegistry() + "/");
     }
 
     /** The existing credential files of {@code docker login} and {@code podman login}. */

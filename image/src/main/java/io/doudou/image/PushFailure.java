@@ -93,7 +93,7 @@ record PushFailure(ImageOrder order, Exception failure) {
         try {
             var registry = ImageReference.parse(order.base()).getRegistry();
             return !order.base().equals("scratch")
-                    && !order.target().startsWith(registry + "/")
+                    && !order.isInTargetRegistry(order.base())
                     && causes().anyMatch(it -> String.valueOf(it.getMessage()).contains(registry));
         } catch (InvalidImageReferenceException wrong) {
             return false;

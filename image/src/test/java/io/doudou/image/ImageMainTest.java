@@ -144,6 +144,19 @@ class ImageMainTest {
                 .isZero();
     }
 
+    /** Only compares names: nothing is sent. */
+    @Test
+    void thePasswordIsForDockerHubUnderEachOfItsNames() throws Exception {
+        for (var target : List.of("docker.io/team/shop:v1", "team/shop:v1")) {
+            var words = words(registry.port(), "hub");
+            words.set(words.indexOf("--to") + 1, target);
+            var order = ImageOrder.of(words, Map.of(ImageOrder.PASSWORD, "secret"));
+
+            assertThat(order.isInTargetRegistry(target)).as(target).isTrue();
+            assertThat(order.isInTargetRegistry(registry.image("base:1"))).isFalse();
+        }
+    }
+
     @Test
     void plainHttpMustBeAskedFor() {
         var words = words(registry.port(), "plain");
