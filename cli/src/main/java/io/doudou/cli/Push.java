@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds the service's image, pushes it, and writes its name into the Kubernetes files. */
 @Command(
@@ -36,6 +39,9 @@ import java.util.concurrent.Callable;
 final class Push implements Callable<Integer> {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("'v'yyyyMMddHHmmss");
+
+    private static final Pattern ON_THIS_MACHINE =
+            Pattern.compile("(localhost|127(?:\\.\\d+)+)(:\\d+)?(/.*)?");
 
     private final CommandContext context;
 
@@ -141,9 +147,10 @@ final class Push implements Callable<Integer> {
         platforms.forEach(platform -> words.addAll(List.of("--platform", platform)));
         words.addAll(List.of("--cache", home.resolve("target/doudou/image").toString()));
         user.ifPresent(name -> words.addAll(List.of("--login", name)));
-        if (insecure || isOnThisMachine()) {
+        if (insecure) {
             words.add("--insecure");
         }
+        localHosts().forEach(host -> words.addAll(List.of("--insecure-host", host)));
         words.addAll(labels(service, home));
         return words;
     }
@@ -152,9 +159,16 @@ final class Push implements Callable<Integer> {
         return packing.hasRuntime() ? ServiceImage.BASE_WITHOUT_JAVA : ServiceImage.BASE_WITH_JAVA;
     }
 
-    /** As in Docker, a registry on localhost needs no TLS. */
-    private boolean isOnThisMachine() {
-        return repository.matches("(localhost|127\\.[0-9.]+)(:\\d+)?(/.*)?");
+    /** As in Docker, a push to localhost needs no TLS. A base image from another machine does. */
+    private List<String> localHosts() {
+        if (!ON_THIS_MACHINE.matcher(repository).matches()) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(repository), base.stream())
+                .map(ON_THIS_MACHINE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .toList();
     }
 
     private List<String> labels(Service service, Path home) {

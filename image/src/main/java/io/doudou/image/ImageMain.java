@@ -23,7 +23,7 @@ public final class ImageMain {
     static int run(List<String> words, Map<String, String> environment, PrintStream out) {
         var order = ImageOrder.of(words, environment);
         // Jib also needs this property before it sends a password over plain HTTP.
-        System.setProperty("sendCredentialsOverHttp", String.valueOf(order.insecure()));
+        System.setProperty("sendCredentialsOverHttp", String.valueOf(order.hasInsecureHost()));
         try {
             out.println("digest " + new ImagePush(order, environment, out::println).run());
             return 0;

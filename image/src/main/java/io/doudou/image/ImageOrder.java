@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param platforms such as {@code linux/amd64}; at least one
  * @param layers from the one that changes least to the one that changes most
  * @param created when the image was created, as its configuration says
- * @param insecure whether plain HTTP and unknown certificates are accepted
+ * @param insecure whether plain HTTP and unknown certificates are accepted from every host
+ * @param insecureHosts the hosts, without ports, from which they are accepted in any case
  * @param credentials of the target's registry; empty: those of Docker's configuration
  * @param cache the folder in which layers are kept between two builds
  */
@@ -39,6 +40,7 @@ record ImageOrder(
         String folder,
         Instant created,
         boolean insecure,
+        List<String> insecureHosts,
         Optional<Login> credentials,
         Path cache) {
 
@@ -67,6 +69,7 @@ record ImageOrder(
         var one = new LinkedHashMap<String, String>();
         var tags = new ArrayList<String>();
         var platforms = new ArrayList<String>();
+        var insecureHosts = new ArrayList<String>();
         var layers = new ArrayList<Layer>();
         var entrypoint = new ArrayList<String>();
         var environment = new LinkedHashMap<String, String>();
@@ -82,6 +85,7 @@ record ImageOrder(
                 case "--env" -> environment.put(rest.remove(), rest.remove());
                 case "--label" -> labels.put(rest.remove(), rest.remove());
                 case "--insecure" -> one.put(option, "");
+                case "--insecure-host" -> insecureHosts.add(rest.remove());
                 default -> one.put(option, rest.remove());
             }
         }
@@ -99,9 +103,15 @@ record ImageOrder(
                 needed(one, "--folder"),
                 Instant.parse(needed(one, "--created")),
                 one.containsKey("--insecure"),
+                List.copyOf(insecureHosts),
                 Optional.ofNullable(one.get("--login"))
                         .map(user -> new Login(user, needed(variables, PASSWORD))),
                 Path.of(needed(one, "--cache")));
+    }
+
+    /** Whether plain HTTP and unknown certificates are accepted from at least one host. */
+    boolean hasInsecureHost() {
+        return insecure || !insecureHosts.isEmpty();
     }
 
     /** Whether an image is in the target's registry. Docker Hub has several names, or none. */

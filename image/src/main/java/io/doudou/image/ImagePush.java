@@ -20,6 +20,8 @@ import com.google.cloud.tools.jib.event.progress.ProgressEventHandler;
 import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,7 +35,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import javax.net.ssl.SSLException;
 
 /** Builds one image and pushes it. */
 final class ImagePush {
@@ -41,6 +47,12 @@ final class ImagePush {
     private static final int ATTEMPTS_MAX = 3;
     private static final int WORKERS_SECONDS_MAX = 10;
     private static final int CONNECT_MILLIS_MAX = 20_000;
+
+    /** Jib's warning before it repeats a request without verified TLS; group 1 is the host. */
+    private static final Pattern FALLBACK =
+            Pattern.compile(
+                    "(?:Cannot verify server at|Failed to connect to)"
+                            + " https://([^/ ]*?)(?::\\d+)?[/ ]");
 
     private final ImageOrder order;
     private final Map<String, String> environment;
@@ -64,7 +76,7 @@ final class ImagePush {
      * registry already has are not sent again.
      */
     String run() throws Exception {
-        if (!order.insecure()) {
+        if (!order.hasInsecureHost()) {
             connect();
         }
         for (var attempt = 1; ; attempt++) {
@@ -140,7 +152,7 @@ final class ImagePush {
                 Containerizer.to(registryImage(order.target()))
                         .setBaseImageLayersCache(order.cache().resolve("base"))
                         .setApplicationLayersCache(order.cache().resolve("application"))
-                        .setAllowInsecureRegistries(order.insecure())
+                        .setAllowInsecureRegistries(order.hasInsecureHost())
                         .setToolName("doudou")
                         .addEventHandler(LogEvent.class, this::log)
                         .addEventHandler(
@@ -215,22 +227,29 @@ final class ImagePush {
                 : Files.getLastModifiedTime(file).toInstant();
     }
 
+    /** Omits Jib's warning, for every base image, that its tag is mutable. */
     private void log(LogEvent event) {
         var text = event.getMessage().replaceAll("\\R", " ");
-        if (event.getLevel() == LogEvent.Level.WARN && !isExpected(text)) {
+        var fallback = FALLBACK.matcher(text);
+        if (fallback.lookingAt()) {
+            checkFallback(fallback);
+        } else if (event.getLevel() == LogEvent.Level.WARN && !text.startsWith("Base image")) {
             lines.accept("warning " + text);
         }
     }
 
     /**
-     * Jib warns on every request that it tries plain HTTP, which the user asked for, and for every
-     * base image that its tag is mutable.
+     * Jib has one switch for all registries. It logs on the requesting thread before it falls back
+     * to unverified TLS or plain HTTP, so an exception from here prevents that request.
      */
-    private boolean isExpected(String text) {
-        var isAboutPlainHttp =
-                text.startsWith("Cannot verify server")
-                        || text.startsWith("Failed to connect to https:");
-        return text.startsWith("Base image") || (order.insecure() && isAboutPlainHttp);
+    private void checkFallback(MatchResult warning) {
+        if (!order.insecure() && !order.insecureHosts().contains(warning.group(1))) {
+            var text = warning.group();
+            throw new UncheckedIOException(
+                    text.startsWith("Cannot verify")
+                            ? new SSLException(text)
+                            : new ConnectException(text));
+        }
     }
 
     private void progress(int now) {

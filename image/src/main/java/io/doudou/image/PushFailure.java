@@ -40,7 +40,8 @@ record PushFailure(ImageOrder order, Exception failure) {
         }
         if (has(InsecureRegistryException.class) || has(SSLException.class)) {
             return Optional.of(
-                    "the registry has no TLS, or a certificate that Java does not trust;"
+                    (isOfBase() ? "the registry of " + order.base() : "the registry")
+                            + " has no TLS, or a certificate that Java does not trust;"
                             + " --insecure accepts both");
         }
         if (Stream.of(

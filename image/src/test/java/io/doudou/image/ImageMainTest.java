@@ -168,6 +168,20 @@ class ImageMainTest {
     }
 
     @Test
+    void plainHttpForTheTargetDoesNotExtendToTheHostOfTheBase() {
+        var words = words(registry.port(), "local");
+        words.remove("--insecure");
+        words.addAll(List.of("--insecure-host", "127.0.0.1"));
+        assertThat(run(words, RegistryServer.PASSWORD)).as(out::toString).isZero();
+
+        var base = "localhost:" + registry.port() + "/local:v1";
+        words.set(1, base);
+
+        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        assertThat(out.toString()).contains("failure the registry of " + base + " has no TLS");
+    }
+
+    @Test
     void anImageForSeveralPlatformsIsAListOfThem() throws Exception {
         assertThat(push(registry.port(), "both", "--platform", "linux/arm64"))
                 .as(out::toString)
