@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -88,14 +89,14 @@ final class Migration implements Callable<Integer> {
                 .orElse(project.modules().getFirst());
     }
 
-    private static int nextVersion(Path folder) throws IOException {
+    /** Versions may have any length: many projects use timestamps. */
+    private static BigInteger nextVersion(Path folder) throws IOException {
         try (var files = Files.list(folder)) {
-            return 1
-                    + files.map(file -> VERSION.matcher(String.valueOf(file.getFileName())))
-                            .filter(Matcher::matches)
-                            .mapToInt(version -> Integer.parseInt(version.group(1)))
-                            .max()
-                            .orElse(0);
+            return files.map(file -> VERSION.matcher(String.valueOf(file.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(version -> new BigInteger(version.group(1)))
+                    .reduce(BigInteger.ZERO, BigInteger::max)
+                    .add(BigInteger.ONE);
         }
     }
 
