@@ -42,7 +42,8 @@ public final class MainText {
             return Optional.empty();
         }
         var insertions = new ArrayList<Insertion>();
-        if (!tables.get().group().contains(record + ".class")) {
+        var listed = Pattern.compile("[,.\\s]" + Pattern.quote(record + ".class"));
+        if (!listed.matcher(tables.get().group()).find()) {
             insertions.add(new Insertion(tables.get().end(), ", " + record + ".class"));
         }
         if (!text.contains(serving)) {
