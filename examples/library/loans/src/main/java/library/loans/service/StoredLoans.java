@@ -128,10 +128,13 @@ final class StoredLoans implements LoanService {
         for (var loan : loans.select(isOverdue)) {
             database.transaction(
                     () -> {
-                        loans.update(loan.reminded());
-                        reminders.overdue(
-                                new ReminderEvents.Overdue(
-                                        loan.id(), loan.memberId(), loan.title(), loan.due()));
+                        // The book may have come back since the select.
+                        var isStillOverdue = STORED_LOAN.ID.eq(loan.id()).and(isOverdue);
+                        if (loans.updateWhere(isStillOverdue, loan.reminded()) > 0) {
+                            reminders.overdue(
+                                    new ReminderEvents.Overdue(
+                                            loan.id(), loan.memberId(), loan.title(), loan.due()));
+                        }
                     });
         }
     }

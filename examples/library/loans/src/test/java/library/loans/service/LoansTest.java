@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
 import io.doudou.data.Database;
+import io.doudou.data.schema.Tables;
 import io.doudou.fault.Fault;
 import io.doudou.option.Settings;
 import io.doudou.testkit.CapturedEvents;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Optional;
 
 /** Tests the loan service alone, with a fake catalog and a manual clock. */
@@ -82,6 +85,30 @@ class LoansTest {
     }
 
     // endregion
+
+    @Test
+    void aBookThatComesBackWhileRemindersAreSentStaysReturned() {
+        try (var database = Database.at("jdbc:h2:mem:reminders")) {
+            Tables.update(database, StoredLoan.class);
+            var table = StoredLoanDao.of(database);
+            var due = clock.now();
+            var first = table.insert(new StoredLoan(0, 7, 1, "Emma", 1, due, null, false));
+            var second = table.insert(new StoredLoan(0, 7, 2, "Emma", 1, due, null, false));
+            var reminded = new ArrayList<Long>();
+            ReminderEvents returnsOther =
+                    event -> {
+                        reminded.add(event.loanId());
+                        table.update((event.loanId() == first.id() ? second : first).returned(due));
+                    };
+            var later = InstantSource.fixed(due.plus(Duration.ofDays(1)));
+            var stored = new StoredLoans(catalog.service(), _ -> {}, returnsOther, database, later);
+
+            stored.remind();
+
+            assertThat(reminded).hasSize(1);
+            assertThat(ada.call(stored::findLoans)).extracting(Loan::id).isEqualTo(reminded);
+        }
+    }
 
     @Test
     void whatIsUnknownToOthersIsAFaultOfTheirs() {
