@@ -54,13 +54,21 @@ public final class Channels implements Chat {
 
     // endregion
 
-    private BlockingQueue<Event> enter(int channel) {
+    /** Adds the member within {@code compute}, or the last one to leave could remove the set. */
+    BlockingQueue<Event> enter(int channel) {
         var heard = new ArrayBlockingQueue<Event>(UNREAD_MAX);
-        channels.computeIfAbsent(channel, _ -> ConcurrentHashMap.newKeySet()).add(heard);
+        channels.compute(
+                channel,
+                (_, present) -> {
+                    Set<BlockingQueue<Event>> people =
+                            present == null ? ConcurrentHashMap.newKeySet() : present;
+                    people.add(heard);
+                    return people;
+                });
         return heard;
     }
 
-    private void leave(int channel, BlockingQueue<Event> heard) {
+    void leave(int channel, BlockingQueue<Event> heard) {
         channels.computeIfPresent(
                 channel,
                 (_, people) -> {
@@ -70,7 +78,7 @@ public final class Channels implements Chat {
     }
 
     /** A reader who is too slow misses events. */
-    private void tell(int channel, Event event) {
+    void tell(int channel, Event event) {
         channels.getOrDefault(channel, Set.of()).forEach(heard -> heard.offer(event));
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** People in browsers and programs in Java talk in one channel. */
 class ChatTest {
@@ -49,5 +50,24 @@ class ChatTest {
             browser.await("document.body.innerText.includes('Ann: hello <b>Bob</b>')");
             assertThat(browser.problems()).isEmpty();
         }
+    }
+
+    @Test
+    void aMemberWhoEntersWhileTheLastOneLeavesReceivesEvents() {
+        var channels = new Channels();
+        var other = CompletableFuture.supplyAsync(() -> missedEvents(channels));
+
+        assertThat(missedEvents(channels) + other.join()).isZero();
+    }
+
+    private static int missedEvents(Channels channels) {
+        var missed = 0;
+        for (var visit = 0; visit < 100_000; visit++) {
+            var heard = channels.enter(7);
+            channels.tell(7, new Event("Ann", "hi"));
+            missed += heard.isEmpty() ? 1 : 0;
+            channels.leave(7, heard);
+        }
+        return missed;
     }
 }
