@@ -13,14 +13,16 @@ public interface Shell {
     }
 
     /**
-     * Runs a program without input, and waits until it has closed its output and exited.
+     * Runs a program without input, and waits until it has closed its output and exited. An
+     * interrupt terminates the program; the outcome is then a failure.
      *
      * @throws MissingProgram when there is no such program
      */
     Outcome run(Program program);
 
     /**
-     * As {@link #run(Program)}, but passes each output line to a callback as it arrives.
+     * As {@link #run(Program)}, but passes each output line to a callback as it arrives, possibly
+     * on another thread.
      *
      * @throws MissingProgram when there is no such program
      */
@@ -32,7 +34,7 @@ public interface Shell {
 
     /**
      * Runs a program with this input to its end, and keeps its output apart from its errors, for
-     * programs that write JSON. Blocks.
+     * programs that write JSON. Blocks; an interrupt terminates the program.
      *
      * @throws MissingProgram when there is no such program
      */

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Starts programs with {@link ProcessBuilder}. */
 final class SystemShell implements Shell {
@@ -25,7 +28,8 @@ final class SystemShell implements Shell {
     public Outcome run(Program program, Consumer<String> lines) {
         var builder = builder(program).redirectErrorStream(true).redirectInput(nothing());
         try (var process = new Ended(builder.start())) {
-            var all = process.it().inputReader().lines().peek(lines).toList();
+            var reader = process.it().inputReader();
+            var all = await(inBackground(() -> reader.lines().peek(lines).toList()));
             return new Outcome(process.it().waitFor(), all);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
@@ -38,15 +42,30 @@ final class SystemShell implements Shell {
     @Override
     public Output ask(Program program, String input) {
         try (var process = new Ended(builder(program).start())) {
-            var errors = CompletableFuture.supplyAsync(() -> text(process.it().getErrorStream()));
-            write(input, process.it());
-            var output = text(process.it().getInputStream());
-            return new Output(process.it().waitFor(), output, errors.join());
+            var errors = inBackground(() -> text(process.it().getErrorStream()));
+            var output = inBackground(() -> text(process.it().getInputStream()));
+            Thread.ofPlatform().daemon().start(() -> write(input, process.it()));
+            return new Output(process.it().waitFor(), await(output), await(errors));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return new Output(1, "", "interrupted");
+        }
+    }
+
+    /** A thread that reads a pipe ignores interrupts, so the caller must not be that thread. */
+    private static <T> Future<T> inBackground(Supplier<T> reading) {
+        return CompletableFuture.supplyAsync(reading, Thread.ofPlatform().daemon()::start);
+    }
+
+    private static <T> T await(Future<T> reading) throws InterruptedException {
+        try {
+            return reading.get();
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(failed);
         }
     }
 
