@@ -21,7 +21,17 @@ public final class ImageMain {
     }
 
     static int run(List<String> words, Map<String, String> environment, PrintStream out) {
-        var order = ImageOrder.of(words, environment);
+        ImageOrder order;
+        try {
+            order = ImageOrder.of(words, environment);
+        } catch (IllegalArgumentException wrong) {
+            out.println("failure " + wrong.getMessage());
+            return 1;
+        }
+        return push(order, environment, out);
+    }
+
+    private static int push(ImageOrder order, Map<String, String> environment, PrintStream out) {
         // Jib also needs this property before it sends a password over plain HTTP.
         System.setProperty("sendCredentialsOverHttp", String.valueOf(order.hasInsecureHost()));
         try {

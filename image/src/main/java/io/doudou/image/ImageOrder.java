@@ -62,7 +62,7 @@ record ImageOrder(
     /**
      * Reads the options of a command line.
      *
-     * @throws IllegalArgumentException when one is missing
+     * @throws IllegalArgumentException when one is missing, or the password
      */
     static ImageOrder of(List<String> words, Map<String, String> variables) {
         var rest = new ArrayDeque<>(words);
@@ -105,7 +105,7 @@ record ImageOrder(
                 one.containsKey("--insecure"),
                 List.copyOf(insecureHosts),
                 Optional.ofNullable(one.get("--login"))
-                        .map(user -> new Login(user, needed(variables, PASSWORD))),
+                        .map(user -> new Login(user, password(variables))),
                 Path.of(needed(one, "--cache")));
     }
 
@@ -118,6 +118,15 @@ record ImageOrder(
     boolean isInTargetRegistry(String image) throws InvalidImageReferenceException {
         var registry = ImageReference.parse(image).getRegistry();
         return registry.equals(ImageReference.parse(target).getRegistry());
+    }
+
+    private static String password(Map<String, String> variables) {
+        var password = variables.get(PASSWORD);
+        if (password == null) {
+            throw new IllegalArgumentException(
+                    "--user needs the password in the environment variable " + PASSWORD);
+        }
+        return password;
     }
 
     private static String needed(Map<String, String> options, String name) {

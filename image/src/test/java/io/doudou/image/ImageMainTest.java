@@ -127,6 +127,15 @@ class ImageMainTest {
     }
 
     @Test
+    void aMissingPasswordIsReported() {
+        assertThat(run(words(registry.port(), "refused"), Map.of())).isEqualTo(1);
+
+        assertThat(out.toString())
+                .startsWith("failure --user needs the password")
+                .contains("DOUDOU_REGISTRY_PASSWORD");
+    }
+
+    @Test
     void theLoginOfDockerIsUsed() throws IOException {
         var login = (RegistryServer.USER + ":" + RegistryServer.PASSWORD).getBytes(UTF_8);
         var host = "127.0.0.1:" + registry.port();
