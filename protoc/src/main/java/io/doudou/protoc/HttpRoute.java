@@ -97,9 +97,14 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
             return new HttpRoute("", "", List.of(), problems);
         }
         var word = verbField.get().getValue();
+        var path = text(rule, verbField.get().getKey());
+        if (!path.startsWith("/")) {
+            problems.add("google.api.http: the path '" + path + "' must begin with /");
+            return new HttpRoute("", "", List.of(), problems);
+        }
         var segments = new ArrayList<String>();
         var variables = new ArrayList<FieldDescriptor>();
-        for (var segment : text(rule, verbField.get().getKey()).substring(1).split(SLASH)) {
+        for (var segment : path.substring(1).split(SLASH)) {
             segments.add(segment(method, segment, variables, problems));
         }
         checkPlaces(method, word, text(rule, BODY), !variables.isEmpty(), problems);
