@@ -83,7 +83,8 @@ final class JsonRpc implements Protocol.Server {
         if (params == null) {
             return NOTHING;
         }
-        return params[0] == '[' ? JsonParts.ofList(params).getFirst() : params;
+        var values = params[0] == '[' ? JsonParts.ofList(params) : List.of(params);
+        return values.isEmpty() ? NOTHING : values.getFirst();
     }
 
     private static byte[] document(byte[] id, Outcome outcome) {

@@ -96,6 +96,13 @@ class JsonRpcTest {
     }
 
     @Test
+    void anEmptyListOfParametersIsTheSameAsNone() throws Exception {
+        var withoutParams = post("{\"method\":\"Greeter.Hello\",\"id\":1}").body();
+
+        assertThat(post(call("", ",\"id\":1")).body()).isEqualTo(withoutParams).contains("-32602");
+    }
+
+    @Test
     void whatIsNoCallIsSaid() throws Exception {
         assertThat(post("{\"method\":").body()).contains("\"code\":-32700", "\"id\":null");
         assertThat(post("{\"id\":1}").body()).contains("\"code\":-32600");
