@@ -207,7 +207,8 @@ final class Crud implements Callable<Integer> {
                 }
             }
         } catch (IOException broken) {
-            throw new Failure("cannot change " + file + ": " + broken.getMessage(), broken);
+            throw new Failure(
+                    "cannot change " + file.orElseThrow() + ": " + broken.getMessage(), broken);
         }
         terminal.blank();
         terminal.line("Serve it in the main class:");
