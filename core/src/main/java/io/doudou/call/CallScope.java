@@ -48,7 +48,7 @@ public record CallScope(
     public static final CallScope NONE =
             new CallScope("", OptionalLong.empty(), Optional.empty(), Optional.empty(), Map.of());
 
-    /** A scope with only an id, for log lines of event loops. */
+    /** A scope with only a request id, for logging outside of a handler, such as in a job. */
     public static CallScope named(String requestId) {
         return new CallScope(
                 requestId, OptionalLong.empty(), Optional.empty(), Optional.empty(), Map.of());

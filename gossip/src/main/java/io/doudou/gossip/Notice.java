@@ -28,11 +28,11 @@ public sealed interface Notice {
     record DatagramsBlocked(Member member) implements Notice {}
 
     /**
-     * A member claims that this node is dead in the last possible incarnation: it needs a new name.
+     * This node needs a new name: it has no higher incarnation number to refute an accusation with.
      */
     record IncarnationsExhausted(String accuser) implements Notice {}
 
-    /** The table is full, so a member is not added. */
+    /** The member list has reached its size limit, so a new member is not added. */
     record TableFull(String name, Address address) implements Notice {}
 
     /**

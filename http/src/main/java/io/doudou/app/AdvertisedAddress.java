@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Determines the advertised address of the HTTP server: the configured one, else the host that the
- * registry reports, else that of the default route.
+ * Chooses the address that the HTTP server advertises: the configured one, else the specific host
+ * it listens on, else {@code GDD_MEM_HOST}, the host the registry reports, or this machine's own.
  */
 final class AdvertisedAddress {
 
@@ -54,7 +54,7 @@ final class AdvertisedAddress {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
     }
 
-    /** A host with a port keeps it, for example that of a router in front of this machine. */
+    /** Adds the scheme, and the listening port unless the host has one, such as a router's. */
     private static String with(String host, URI listening) {
         var hasPort = host.lastIndexOf(':') > host.lastIndexOf(']');
         return listening.getScheme() + "://" + (hasPort ? host : host + ":" + listening.getPort());

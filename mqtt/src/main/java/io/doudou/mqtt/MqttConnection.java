@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLException;
 
-/** A connection to an MQTT server, whose session outlives it. Thread-safe; calls block. */
+/** A connection to an MQTT server; its session can survive a drop. Thread-safe; calls block. */
 final class MqttConnection implements AutoCloseable {
 
     /**
@@ -70,7 +70,7 @@ final class MqttConnection implements AutoCloseable {
      *
      * @param id the session id
      * @param session how long the server keeps the session after a disconnect; zero: not at all
-     * @param lost the topic of the retained last will; empty: none
+     * @param lost the topic of the last will, which marks the session as lost; empty: no will
      * @param waitingMax the most unacknowledged incoming messages
      */
     MqttConnection(

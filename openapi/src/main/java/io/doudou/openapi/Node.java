@@ -64,7 +64,7 @@ final class Node {
         return value instanceof Map<?, ?>;
     }
 
-    /** A member without following its reference. */
+    /** The member with this name; a {@code $ref} is not followed. */
     Node at(String name) {
         var member = value instanceof Map<?, ?> members ? members.get(name) : null;
         return new Node(documents, file, pointer + "/" + encoded(name), member);

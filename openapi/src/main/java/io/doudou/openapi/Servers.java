@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class Servers {
 
-    /** The address of a server and its path, which may have no variables. */
+    /** Splits a server URL into address and path; a remaining {@code {variable}} does not match. */
     private static final Pattern SERVER = Pattern.compile("([a-zA-Z]+://[^/{}]+)?(/[^?#{}]*)?");
 
     /** Common beginnings of host names, which do not tell servers apart. */
@@ -32,7 +32,7 @@ final class Servers {
     private final Place main;
     private final Map<String, String> names = new LinkedHashMap<>();
 
-    /** The setting with this suffix holds the service's credentials. */
+    /** Server names in use; {@code login} is reserved, as {@code *_LOGIN} holds credentials. */
     private final Set<String> taken = new HashSet<>(Set.of("login"));
 
     /**
@@ -163,7 +163,7 @@ final class Servers {
         return address;
     }
 
-    /** A relative address is resolved against the server of the document. */
+    /** Resolves an address that begins with a slash against the URL of a downloaded document. */
     private String resolved(String address) {
         boolean isOfServer = address.startsWith("/") && !"file".equals(root.file().getScheme());
         return isOfServer ? root.file().resolve(address).toString() : address;

@@ -22,7 +22,7 @@ public final class TrainingMain {
     private static final int ATTEMPT_MILLIS = 100;
     private static final int READ_MILLIS = 10_000;
 
-    /** A page, a document, a check, and a path that does not exist. */
+    /** The OpenAPI document, the metrics, the readiness probe, and a path that does not exist. */
     private static final List<String> PATHS =
             List.of("/go-doudou/openapi.json", "/go-doudou/prometheus", "/health/ready", "/none");
 
