@@ -499,6 +499,9 @@ class ForeignClientTest {
                       responses: {"200": {content: {application/json: {schema:
                         {$ref: "#/components/schemas/customer"}}}}}
                     delete: {responses: {"204": {description: Gone.}}}
+                  /customers/{customer}/remind:
+                    parameters: [{name: customer, in: path, required: true, schema: {type: string}}]
+                    post: {responses: {"204": {description: Reminded.}}}
                   /notes:
                     get:
                       responses: {"200": {content: {application/json: {schema: {oneOf:
@@ -514,7 +517,9 @@ class ForeignClientTest {
         assertThat(Files.readString(folder.resolve("CustomersServiceImpl.java")))
                 .contains("id -> new Customer(id, \"ada@example.com\", \"example source\")")
                 .contains("return customers.get(customer);")
+                .contains("customers.upsert(")
                 .contains("email != null ? email : old.email()")
+                .doesNotContain("  customers.get")
                 .contains("customers.remove(customer);");
         assertThat(Files.readString(folder.resolve("NotesServiceImpl.java")))
                 .contains("public List<String> getNotes()");

@@ -70,6 +70,11 @@ public final class ExampleStore<K, V> {
                         () -> new Fault(404, "example.removed", key + " has been removed."));
     }
 
+    /** The value of a key; its example if it was removed. */
+    public synchronized V getOrExample(K key) {
+        return changes.getOrDefault(key, Optional.empty()).orElseGet(() -> example.apply(key));
+    }
+
     /** Returns the first example, unless it was replaced or removed, and all stored values. */
     public synchronized List<V> all() {
         var all = new ArrayList<V>();
@@ -93,6 +98,11 @@ public final class ExampleStore<K, V> {
      */
     public synchronized V change(K key, UnaryOperator<V> change) {
         return put(key, change.apply(get(key)));
+    }
+
+    /** Like {@link #change}, but a key that was removed begins again with its example. */
+    public synchronized V upsert(K key, UnaryOperator<V> change) {
+        return put(key, change.apply(getOrExample(key)));
     }
 
     /** Generates a new key, stores its example value, and returns that value. */

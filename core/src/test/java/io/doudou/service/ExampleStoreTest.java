@@ -64,6 +64,17 @@ class ExampleStoreTest {
     }
 
     @Test
+    void aRemovedKeyCanBeginAgainWithItsExample() {
+        pets.put(10L, new Pet(10, "Rex"));
+        assertThat(pets.getOrExample(10L).name()).isEqualTo("Rex");
+        pets.remove(10L);
+        assertThat(pets.getOrExample(10L).name()).isEqualTo("doggie");
+        assertThat(pets.all()).isEmpty();
+        pets.upsert(10L, old -> new Pet(old.id(), old.name() + " II"));
+        assertThat(pets.all()).containsExactly(new Pet(10, "doggie II"));
+    }
+
+    @Test
     void aNewKeyAvoidsCallersKeysAndHasTheFormatOfTheFirst() {
         pets.put(11L, new Pet(11, "Rex"));
         assertThat(pets.add(id -> new Pet(id, "Ada")).id()).isEqualTo(12);

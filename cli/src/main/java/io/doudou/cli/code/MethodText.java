@@ -145,7 +145,10 @@ final class MethodText {
 
     /** Calls a store, and returns its value if that is, or belongs to, the result. */
     private String statements(Optional<Known> call, Result result, String indent, String step) {
-        var alone = call.map(it -> statement("", it.expression(), indent, step)).orElse("");
+        var alone =
+                call.filter(StoreText::hasEffect)
+                        .map(it -> statement("", it.expression(), indent, step))
+                        .orElse("");
         if (result.type().getKind() == TypeKind.VOID) {
             return alone;
         }

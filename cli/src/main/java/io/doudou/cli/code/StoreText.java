@@ -21,6 +21,8 @@ final class StoreText {
 
     private static final String STORE = "io.doudou.service.ExampleStore";
 
+    private static final String GET_OR_EXAMPLE = ".getOrExample";
+
     private final Types types;
     private final TypeNames names;
     private final Boxes boxes;
@@ -41,6 +43,11 @@ final class StoreText {
      * @param otherwise the call to use when that parameter is null
      */
     record Use(Known call, String body, Known otherwise) {}
+
+    /** Whether a store call matters even if its value is not used: it stores, or may throw. */
+    static boolean hasEffect(Known call) {
+        return !call.expression().head().endsWith(GET_OR_EXAMPLE);
+    }
 
     /** The fields with the stores. */
     List<String> fields(String indent, String step) {
@@ -106,7 +113,9 @@ final class StoreText {
                     Expression.call(field + ".add"));
         }
         var id = route.variable(resource.path());
-        var found = Expression.call(field + ".get", id);
+        // A POST may create its resource, and documents seldom list a 404 for it.
+        boolean isPost = route.verb().equals("POST");
+        var found = Expression.call(field + (isPost ? GET_OR_EXAMPLE : ".get"), id);
         boolean isOne = route.form().equals(resource.path() + "/{}");
         if (isOne && route.verb().equals("DELETE")) {
             var removal = Expression.call(field + ".remove", id);
@@ -119,7 +128,7 @@ final class StoreText {
             return saving(resource, parameters, put, found);
         }
         if (isOne && Set.of("PATCH", "POST").contains(route.verb())) {
-            var change = change(resource, id, parameters);
+            var change = change(resource, isPost ? ".upsert" : ".change", id, parameters);
             if (change.isPresent()) {
                 return saving(resource, parameters, change.get(), found);
             }
@@ -130,7 +139,7 @@ final class StoreText {
 
     /** Overwrites the stored values with those of the request; empty if none of them match. */
     private Optional<Expression> change(
-            StoredResource resource, String id, List<Parameter> parameters) {
+            StoredResource resource, String method, String id, List<Parameter> parameters) {
         var sent = Examples.sent(parameters, types);
         boolean isTaken = parameters.stream().anyMatch(each -> each.name().equals("old"));
         var old = isTaken ? "before" : "old";
@@ -155,7 +164,7 @@ final class StoreText {
         return isChanged
                 ? Optional.of(
                         Expression.call(
-                                resource.field() + ".change", List.of(Expression.text(id), change)))
+                                resource.field() + method, List.of(Expression.text(id), change)))
                 : Optional.empty();
     }
 
