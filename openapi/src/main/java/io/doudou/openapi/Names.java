@@ -33,6 +33,12 @@ final class Names {
                     "toString",
                     "wait");
 
+    /** Words whose singular ends with an s, in either number. */
+    private static final Pattern SINGULAR_WITH_S =
+            Pattern.compile("(?i)(.*(status|alias|bonus|campus|radius|virus|sis|axis))(es)?");
+
+    private static final Pattern PLURAL_WITH_ES = Pattern.compile(".*(ss|x|sh|(?<![cC]a)ch)es");
+
     private Names() {}
 
     /** {@code pet-status} as {@code PetStatus}. */
@@ -67,6 +73,13 @@ final class Names {
 
     /** The singular: {@code categories} as {@code category}. */
     static String singular(String name) {
+        var word = SINGULAR_WITH_S.matcher(name);
+        if (word.matches()) {
+            return word.group(1);
+        }
+        if (PLURAL_WITH_ES.matcher(name).matches()) {
+            return name.substring(0, name.length() - 2);
+        }
         if (name.endsWith("ies") && name.length() > 4) {
             return name.substring(0, name.length() - 3) + "y";
         }
