@@ -116,9 +116,16 @@ final class Peers implements AutoCloseable {
 
     private void follow(Watch opened) throws InterruptedException {
         for (var next = opened.next(); next.isPresent(); next = opened.next()) {
-            update(next.get());
+            follow(next.get());
         }
         endFollowing();
+    }
+
+    private synchronized void follow(List<Service> versions) {
+        update(versions);
+        if (following != null) {
+            following.recovered();
+        }
     }
 
     /** The watch was closed, by this client or with its registry. */

@@ -1,5 +1,7 @@
 package io.doudou.http.client;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +57,9 @@ class PeersTest {
     }
 
     private Optional<Peer> connected(Node node) {
+        if (node.id().equals("broken")) {
+            throw new IllegalStateException("cannot connect");
+        }
         met.add(node.id());
         var rules = new Breaker.Rules(5, Duration.ofSeconds(1));
         var client = clients.to(NodeAddress.parse(node.address()));
@@ -114,6 +119,21 @@ class PeersTest {
         join("b");
         assertThat(met.poll(10, TimeUnit.SECONDS)).isEqualTo("a");
         assertThat(met.poll(10, TimeUnit.SECONDS)).isEqualTo("b");
+    }
+
+    @Test
+    void aWatchThatFailedIsHealthyAfterItsNextUpdate() throws InterruptedException {
+        join("a");
+        peers.current();
+        join("broken");
+        ticker.awaitSleepers(1);
+        assertThat(workers.statuses().getFirst().failingSince()).isPresent();
+        leave("broken");
+        eventually(
+                () -> {
+                    ticker.advance(Duration.ofSeconds(1));
+                    return workers.statuses().getFirst().failingSince().isEmpty();
+                });
     }
 
     @Test
