@@ -58,8 +58,10 @@ public final class BodyCollector {
 
     /** Gives the memory back to the budget; a second call does nothing. */
     public void release() {
-        budget.giveBack(taken);
-        taken = 0;
+        if (taken > 0) {
+            budget.giveBack(taken);
+            taken = 0;
+        }
     }
 
     private void checkLength(long count) {

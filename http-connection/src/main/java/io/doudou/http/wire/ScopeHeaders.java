@@ -84,6 +84,9 @@ public final class ScopeHeaders {
 
     /** The metadata of a request; members that are invalid are skipped. */
     public static Map<String, String> metadata(HeaderList headers) {
+        if (headers.get(BAGGAGE) == null) {
+            return Map.of();
+        }
         var metadata = new LinkedHashMap<String, String>();
         for (var header : headers.all(BAGGAGE)) {
             for (var member : header.split(",", METADATA_MAX + 1)) {
