@@ -24,6 +24,9 @@ final class JsonTextWriter extends JsonWriter {
     /** A writer that has grown beyond this is not kept. */
     private static final int IDLE_BYTES_MAX = 1 << 16;
 
+    /** The longest array that every JVM can create. */
+    private static final int BYTES_MAX = Integer.MAX_VALUE - 8;
+
     private static final TextConstant NULL = TextConstant.of("null");
     private static final TextConstant TRUE = TextConstant.of("true");
     private static final TextConstant FALSE = TextConstant.of("false");
@@ -37,7 +40,7 @@ final class JsonTextWriter extends JsonWriter {
 
     private JsonTextWriter() {}
 
-    /** Creates a writer. */
+    /** Takes a writer from the pool, or creates one. */
     static JsonTextWriter begin() {
         var idle = IDLE.take();
         return idle == null ? new JsonTextWriter() : idle;
@@ -303,8 +306,8 @@ final class JsonTextWriter extends JsonWriter {
 
     private void ensure(int count) {
         if (bytes.length - end < count) {
-            // A document beyond 1 GiB fails here: 2 * length is negative then.
-            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, end + count));
+            var doubled = (int) Math.min(2L * bytes.length, BYTES_MAX);
+            bytes = Arrays.copyOf(bytes, Math.max(doubled, Math.addExact(end, count)));
         }
     }
 }

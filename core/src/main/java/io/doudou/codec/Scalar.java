@@ -138,7 +138,10 @@ public final class Scalar<T> {
         return rule;
     }
 
-    /** Whether an empty string is a value; for types other than strings it means absent. */
+    /**
+     * Whether an empty string is a value, as for strings, bytes and custom types; else it means
+     * absent.
+     */
     public boolean takesEmptyText() {
         return switch (text) {
             case Text.OfPlain plain -> plain.type() == Plain.STRING || plain.type() == Plain.BYTES;

@@ -91,7 +91,10 @@ final class Tokens implements AutoCloseable {
         }
     }
 
-    /** Looks ahead for a string member of the object that starts here; null if absent. */
+    /**
+     * Looks ahead for a string member of the object that starts here; null if it is absent, or
+     * beyond the look-ahead limit.
+     */
     @Nullable String findText(String member) {
         try (var ahead = from(json, (int) parser.currentTokenLocation().getByteOffset())) {
             ahead.next();
