@@ -11,8 +11,8 @@ import java.util.Map;
  *
  * <p>Starts each server in its own process, loads it over loopback, and prints one line per server
  * and scenario, then each result as {@code key=value}. A key that ends in {@code ratio} compares
- * with the raw engine, one that ends in {@code peer} with the Vert.x web service. {@code --busy}
- * keeps all cores busy meanwhile, and {@code --only} selects scenarios.
+ * with the raw engine, one that ends in {@code peer} with the Vert.x web service. {@code --only}
+ * selects scenarios.
  */
 final class Bench {
 
@@ -38,14 +38,7 @@ final class Bench {
     static void run(List<String> arguments) throws IOException {
         var plan = arguments.contains("--quick") ? Plan.quick() : Plan.full();
         var bench = new Bench(plan, Loader.best(), questions(arguments));
-        if (arguments.contains("--busy")) {
-            try (var busy = BusyCores.start()) {
-                bench.report.tell("process " + busy.pid() + " keeps all cores busy");
-                bench.http();
-            }
-        } else {
-            bench.http();
-        }
+        bench.http();
         var load = bench.loader.name() + ", " + bench.report.loads();
         Results.keep(arguments, load, bench.report.end());
     }

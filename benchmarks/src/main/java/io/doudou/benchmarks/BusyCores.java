@@ -26,10 +26,6 @@ final class BusyCores implements AutoCloseable {
         System.in.transferTo(OutputStream.nullOutputStream());
     }
 
-    long pid() {
-        return process.pid();
-    }
-
     @Override
     public void close() {
         process.destroyForcibly();

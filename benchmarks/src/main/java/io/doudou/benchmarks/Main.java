@@ -10,7 +10,7 @@ import java.util.List;
  * The jar's entry point: runs a benchmark, or one of the processes that benchmarks start.
  *
  * <pre>{@code
- * bench http [--quick] [--busy] [--only post,get,gateway,start]
+ * bench http [--quick] [--only post,get,gateway,start]
  * bench fair [--quick]
  * bench frameworks [--quick]
  * bench gossip [--quick] [--packets]
@@ -20,6 +20,8 @@ import java.util.List;
  * bench soak [MINUTES [CALLS_PER_SECOND]] [--only nodes,redis,nats,consul]
  * users --port 6060
  * }</pre>
+ *
+ * <p>With {@code --busy}, another process keeps all cores busy during the benchmark.
  */
 final class Main {
 
@@ -47,6 +49,16 @@ final class Main {
     }
 
     private static void bench(List<String> arguments) throws IOException, InterruptedException {
+        if (arguments.contains("--busy")) {
+            try (var _ = BusyCores.start()) {
+                measure(arguments);
+            }
+        } else {
+            measure(arguments);
+        }
+    }
+
+    private static void measure(List<String> arguments) throws IOException, InterruptedException {
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
             case "fair" -> FairBench.run(arguments);

@@ -36,7 +36,8 @@ final class Results {
     }
 
     /**
-     * Writes results into the table when the arguments ask for it with {@code --record}.
+     * Writes results into the table when the arguments ask for it with {@code --record}. Those that
+     * were measured with {@code --busy} go into rows whose names end in {@code .busy}.
      *
      * @param load the machine's load during the run
      * @param lines those of the form {@code name=value} are results
@@ -47,7 +48,9 @@ final class Results {
             var machine = machine();
             var known = text.contains(machine) ? "" : machine + ", ";
             var measured = LocalDate.now(ZoneId.systemDefault()) + ", " + known + load;
-            Files.writeString(FILE, updated(text, measured, lines));
+            var suffix = arguments.contains("--busy") ? ".busy=" : "=";
+            var named = lines.stream().map(line -> line.replace("=", suffix)).toList();
+            Files.writeString(FILE, updated(text, measured, named));
         }
     }
 
