@@ -328,7 +328,7 @@ class StreamsByGoMicroTest {
             var answer = client.send(request, BodyHandlers.discarding());
             assertThat(answer.headers().firstValue("Micro-Error").orElseThrow())
                     .contains("\"code\":400")
-                    .contains("Greeter.Count streams");
+                    .contains("Greeter.Count is a streaming method");
         }
     }
 
