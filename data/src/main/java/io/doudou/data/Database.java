@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.DriverDataSource;
 
 import io.doudou.call.SpanRecorder;
 import io.doudou.figure.Figure;
@@ -33,8 +34,8 @@ import java.util.function.Supplier;
  * });
  * }</pre>
  *
- * <p>No connection is opened before the first statement, so a program can start while its database
- * is down, and works as soon as the database is back.
+ * <p>Connections are opened in the background, so a program can start while its database is down,
+ * and works as soon as the database is back.
  */
 public final class Database implements Resource {
 
@@ -46,6 +47,7 @@ public final class Database implements Resource {
     private final String name;
     private final DatabaseAddress address;
     private final Dialect dialect;
+    private final RetryingConnector connector;
     private final HikariDataSource pool;
 
     /** The current transaction. */
@@ -65,7 +67,8 @@ public final class Database implements Resource {
         this.name = name;
         this.address = address;
         this.dialect = Dialect.ofUrl(address.url());
-        this.pool = pool(address, dialect, connectionsMax, timeout);
+        this.connector = new RetryingConnector(driver(address), ticker);
+        this.pool = pool(connector, dialect, connectionsMax, timeout);
     }
 
     /**
@@ -124,14 +127,14 @@ public final class Database implements Resource {
                 DatabaseOptions.CONNECTION_TIMEOUT.fallback());
     }
 
+    private static DriverDataSource driver(DatabaseAddress address) {
+        return new DriverDataSource(address.url(), null, address.credentials(), null, null);
+    }
+
     private static HikariDataSource pool(
-            DatabaseAddress address, Dialect dialect, int connectionsMax, Duration timeout) {
+            RetryingConnector connector, Dialect dialect, int connectionsMax, Duration timeout) {
         var config = new HikariConfig();
-        config.setJdbcUrl(address.url());
-        if (!address.user().isEmpty()) {
-            config.setUsername(address.user());
-            config.setPassword(address.password());
-        }
+        config.setDataSource(connector);
         config.setMaximumPoolSize(connectionsMax);
         config.setConnectionTimeout(timeout.toMillis());
         config.setInitializationFailTimeout(-1);
@@ -262,7 +265,10 @@ public final class Database implements Resource {
             var connection = pool.getConnection();
             var watching = listener;
             return watching == null ? connection : WatchedConnection.of(connection, watching);
-        } catch (SQLException failure) {
+        } catch (SQLException timeout) {
+            // The pool's own message says only that it waited.
+            var refusal = timeout.getCause() instanceof SQLException cause ? cause : timeout;
+            var failure = connector.outage().orElse(refusal);
             throw new DatabaseUnavailable(
                     "no connection to the %s database within %d ms: %s"
                             .formatted(
@@ -364,6 +370,7 @@ public final class Database implements Resource {
     /** Closes all connections; running statements fail. */
     @Override
     public void close() {
+        connector.stop();
         pool.close();
     }
 

@@ -93,14 +93,9 @@ public record DatabaseAddress(String url, String user, String password) {
      * @throws IllegalArgumentException if no driver accepts the URL
      */
     public Connection connect(ClassLoader drivers) throws SQLException {
-        var properties = new Properties();
-        if (!user.isEmpty()) {
-            properties.setProperty("user", user);
-            properties.setProperty("password", password);
-        }
         for (var driver : ServiceLoader.load(Driver.class, drivers)) {
             if (driver.acceptsURL(url)) {
-                var connection = driver.connect(url, properties);
+                var connection = driver.connect(url, credentials());
                 if (connection != null) {
                     return connection;
                 }
@@ -110,6 +105,16 @@ public record DatabaseAddress(String url, String user, String password) {
                 "there is no JDBC driver for "
                         + Dialect.ofUrl(url).product()
                         + " among the libraries");
+    }
+
+    /** User and password as the properties that a JDBC driver takes. */
+    Properties credentials() {
+        var properties = new Properties();
+        if (!user.isEmpty()) {
+            properties.setProperty("user", user);
+            properties.setProperty("password", password);
+        }
+        return properties;
     }
 
     /** Without the password. */

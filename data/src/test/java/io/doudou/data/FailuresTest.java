@@ -160,7 +160,8 @@ class FailuresTest {
             server.kill();
             try (var database = Database.of(settings)) {
                 assertThatExceptionOfType(DatabaseUnavailable.class)
-                        .isThrownBy(() -> database.jooq().selectOne().fetch());
+                        .isThrownBy(() -> database.jooq().selectOne().fetch())
+                        .withMessageContaining("127.0.0.1:" + server.port());
                 server.restart();
                 assertThat(database.jooq().selectOne().fetch()).hasSize(1);
             }
