@@ -430,6 +430,13 @@ public final class Planner {
             return;
         }
         var target = withUndeclared(found, wanted);
+        var lost = rebuild.lost(found, target);
+        if (!lost.isEmpty() && !terms.allowDrop()) {
+            obstacles.add(
+                    "rebuilding %s would lose %s: change the table by hand, or pass --allow-drop"
+                            .formatted(wanted.name(), String.join(", ", lost)));
+            return;
+        }
         if (rebuild.copiesDefinitions()
                 || !target.indexes().equals(wanted.indexes())
                 || !target.foreignKeys().equals(wanted.foreignKeys())

@@ -123,26 +123,58 @@ final class SqliteCatalog extends Catalog {
                 table);
     }
 
+    /** The statement that created a table. */
+    String statement(String table) throws SQLException {
+        var sql = "select sql from sqlite_master where type = 'table' and lower(name) = lower(?)";
+        return String.join("", query(sql, row -> row.getString(1), table));
+    }
+
     /** Reads the named checks. */
     static List<CheckDefinition> checks(String createTable) {
-        var parts = SqlText.parts(createTable);
+        var words = body(createTable);
         var checks = new ArrayList<CheckDefinition>();
-        for (var body : parts) {
-            if (!body.startsWith("(")) {
-                continue;
-            }
-            var words = SqlText.parts(SqlText.inner(body));
-            for (int i = 0; i + 3 < words.size(); i++) {
-                if (words.get(i).equalsIgnoreCase("constraint")
-                        && words.get(i + 2).equalsIgnoreCase("check")) {
-                    checks.add(
-                            new CheckDefinition(
-                                    SqlText.name(words.get(i + 1)),
-                                    SqlText.inner(words.get(i + 3))));
-                }
+        for (int i = 0; i + 3 < words.size(); i++) {
+            if (words.get(i).equalsIgnoreCase("constraint")
+                    && words.get(i + 2).equalsIgnoreCase("check")) {
+                checks.add(
+                        new CheckDefinition(
+                                SqlText.name(words.get(i + 1)), SqlText.inner(words.get(i + 3))));
             }
         }
         return checks;
+    }
+
+    /** Describes each clause of a table that {@link #read} does not read. */
+    static List<String> unreadClauses(String createTable) {
+        var words = body(createTable.toLowerCase(Locale.ROOT));
+        var clauses = new ArrayList<String>();
+        for (int i = 1; i + 1 < words.size(); i++) {
+            var next = words.get(i + 1);
+            switch (words.get(i)) {
+                case "check" -> {
+                    if (i < 2 || !words.get(i - 2).equals("constraint")) {
+                        clauses.add("the unnamed check " + next);
+                    }
+                }
+                case "collate" -> clauses.add("the collation " + next);
+                case "as" -> clauses.add("the computed column " + next);
+                case "update" -> {
+                    if (!next.equals("no")) {
+                        clauses.add("an \"on update\" action");
+                    }
+                }
+                default -> {}
+            }
+        }
+        return clauses;
+    }
+
+    /** The tokens between the parentheses of {@code create table}. */
+    private static List<String> body(String createTable) {
+        return SqlText.parts(createTable).stream()
+                .filter(part -> part.startsWith("("))
+                .flatMap(part -> SqlText.parts(SqlText.inner(part)).stream())
+                .toList();
     }
 
     /** A trigger or index with the statement that created it. */

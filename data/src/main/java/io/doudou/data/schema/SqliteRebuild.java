@@ -23,6 +23,7 @@ final class SqliteRebuild {
     private final boolean isEnforced;
     private final boolean isInTransaction;
     private final List<SqliteCatalog.Definition> definitions;
+    private final String statement;
 
     /**
      * Reads what depends on a table.
@@ -35,6 +36,7 @@ final class SqliteRebuild {
         this.isEnforced = catalog.enforcesForeignKeys();
         this.isInTransaction = catalog.isInTransaction();
         this.definitions = catalog.triggersAndSpecialIndexes(table);
+        this.statement = catalog.statement(table);
     }
 
     /** Whether the drop would reach the rows of other tables on this connection. */
@@ -45,6 +47,13 @@ final class SqliteRebuild {
     /** Whether the table has triggers or indexes that are recreated from their SQL text. */
     boolean copiesDefinitions() {
         return !definitions.isEmpty();
+    }
+
+    /** Describes the clauses of the table that the copy would lack. */
+    List<String> lost(TableDefinition from, TableDefinition to) {
+        var lost = new ArrayList<>(SqliteCatalog.unreadClauses(statement));
+        SqliteCatalog.unreadClauses(sql(from, to).getFirst()).forEach(lost::remove);
+        return lost;
     }
 
     List<String> sql(TableDefinition from, TableDefinition to) {

@@ -10,6 +10,7 @@ import io.doudou.data.Word;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
@@ -174,6 +175,29 @@ class PlannerTest {
             execute(connection, "create index lowered on item (lower(note))");
             var plan = plan(connection, old.replace("note", "remark").replace("80", "90"), false);
             assertThat(plan.obstacles()).singleElement().asString().contains("renames first");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    name varchar(50) CHECK (id > 0)                     | the unnamed check (id > 0)
+                    name varchar(50) collate nocase                     | the collation nocase
+                    name varchar(50), twice as (2 * id)                 | the computed column (2 * id)
+                    name varchar(50) references word on update cascade  | an "on update" action
+                    """)
+    void anSqliteTableIsNotRebuiltAtTheCostOfItsClauses(String columns, String lost)
+            throws Exception {
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.SQLITE))) {
+            execute(connection, "create table word (text varchar(50) primary key)");
+            execute(connection, "create table item (id bigint primary key, " + columns + ")");
+            var plan = plan(connection, PARENT, false);
+            assertThat(plan.changes()).isEmpty();
+            assertThat(plan.obstacles()).singleElement().asString().contains("lose " + lost + ":");
+            execute(connection, plan(connection, PARENT, true));
+            assertThat(plan(connection, PARENT, false)).isEqualTo(NOTHING);
         }
     }
 
