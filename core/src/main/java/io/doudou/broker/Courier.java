@@ -102,9 +102,18 @@ public final class Courier implements AutoCloseable {
 
     /** Like {@link #close()}, but waits at most {@code grace} for the running attempt. */
     public void close(Duration grace) {
+        if (isReceiver()) {
+            // The receiver does not wait for itself, so no timeout may interrupt it.
+            awaitIdle();
+            return;
+        }
         try (var _ = Alarm.after(grace, office.ticker(), this::abandon)) {
             awaitIdle();
         }
+    }
+
+    private synchronized boolean isReceiver() {
+        return working == Thread.currentThread();
     }
 
     private synchronized void awaitIdle() {

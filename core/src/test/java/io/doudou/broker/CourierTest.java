@@ -1,0 +1,31 @@
+package io.doudou.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.Random;
+
+class CourierTest {
+
+    private final Courier courier =
+            new Courier(
+                    new Courier.Office((_, _) -> {}, Ticker.system(), new Random(1)),
+                    "orders",
+                    this::closeAndGoOn,
+                    Terms.alone().drain(Duration.ZERO));
+
+    private void closeAndGoOn(Delivery delivery) throws InterruptedException {
+        courier.close();
+        // Gives a wrong interrupt the time to arrive.
+        Thread.sleep(100);
+    }
+
+    @Test
+    void aReceiverThatClosesItsOwnSubscriptionIsNotInterrupted() {
+        assertThat(courier.deliver(Message.of("7"))).isEqualTo(Courier.Outcome.ACKNOWLEDGED);
+    }
+}
