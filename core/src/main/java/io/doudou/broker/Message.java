@@ -154,12 +154,11 @@ public final class Message {
 
     private static void check(String name, String value) {
         if (name.isBlank() || hasControl(name) || hasControl(value)) {
+            // The value is not shown: it may be a credential.
             throw new IllegalArgumentException(
-                    "a header must have a name and no control characters, but is \""
-                            + name
-                            + ": "
-                            + value
-                            + "\"");
+                    "the header \""
+                            + clean(name)
+                            + "\" must have a name and no control characters");
         }
     }
 

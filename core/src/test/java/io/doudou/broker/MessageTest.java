@@ -57,6 +57,13 @@ class MessageTest {
     }
 
     @Test
+    void aRefusedHeaderIsNamedWithoutItsValue() {
+        assertThatThrownBy(() -> Message.of("").with("Authorization", "Bearer secret\n"))
+                .hasMessageContaining("\"Authorization\"")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
     void controlCharactersOfOtherProgramsBecomeSpaces() {
         assertThat(Message.clean("a\r\nb\u0000\u007f")).isEqualTo("a  b  ");
         assertThat(Message.clean("grün ~")).isEqualTo("grün ~");
