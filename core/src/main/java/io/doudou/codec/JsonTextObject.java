@@ -204,7 +204,9 @@ final class JsonTextObject extends JsonObject {
         if (!fields.areAllRequiredIn(seen)) {
             noteMissing();
         }
-        if (fields.count() != JsonFields.Count.ANY && !fields.count().allows(members())) {
+        if (fields.count() != JsonFields.Count.ANY
+                && reader.checksConstraints()
+                && !fields.count().allows(members())) {
             reader.problem("must have " + fields.count().words());
         }
         // The next check is about this object.

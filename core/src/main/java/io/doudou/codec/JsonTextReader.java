@@ -528,6 +528,11 @@ final class JsonTextReader extends JsonReader {
         before = problemCount;
     }
 
+    /** False for responses. */
+    boolean checksConstraints() {
+        return limited;
+    }
+
     boolean isTolerant() {
         return tolerant;
     }

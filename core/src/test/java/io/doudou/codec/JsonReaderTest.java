@@ -114,6 +114,18 @@ class JsonReaderTest {
     }
 
     @Test
+    void membersAreCountedInRequestsButNotInResponses() {
+        var fields = JsonFields.none().optional("a").counted(0, 1);
+        var codec = JsonCodec.<Integer>of(in -> sum(in.object(fields), in), (_, _) -> {});
+        var json = "{\"a\": 1, \"newer\": 2}".getBytes(UTF_8);
+        JsonReader.readAnswer(json, codec, problems);
+        JsonReader.read(json, "query", codec, problems);
+
+        assertThat(problems.list())
+                .containsExactly(new Problem("query", "must have at most 1 member"));
+    }
+
+    @Test
     void aResponseOfTheWrongTypeIsStillAProblem() {
         JsonReader.readAnswer("{\"column\": 1}".getBytes(UTF_8), Order.CODEC, problems);
         assertThat(problems.list())
