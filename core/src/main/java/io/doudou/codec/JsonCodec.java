@@ -57,12 +57,14 @@ public interface JsonCodec<T extends @Nullable Object> {
 
     /** Returns a codec that rejects null, even where it would be read as an empty value. */
     static <T extends @Nullable Object> JsonCodec<T> notNull(JsonCodec<T> codec) {
-        return of(
-                in -> {
-                    in.refuseNull();
-                    return codec.read(in);
-                },
-                codec::write);
+        JsonCodec<T> refusing =
+                of(
+                        in -> {
+                            in.refuseNull();
+                            return codec.read(in);
+                        },
+                        codec::write);
+        return codec.isTolerant() ? tolerant(refusing) : refusing;
     }
 
     /** Creates a codec from its two halves, which are usually method references. */

@@ -47,6 +47,16 @@ class TolerantJsonTest {
     }
 
     @Test
+    void aCodecThatRejectsNullStaysTolerant() {
+        var codec = JsonCodec.notNull(JsonCodec.tolerant(JsonCodec.TEXTS));
+        var problems = new Problems();
+        var json = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(JsonReader.read(json, "it", codec, problems)).containsEntry("a", "1");
+        assertThat(problems.list()).isEmpty();
+    }
+
+    @Test
     void aDuplicateCountsOnce() {
         Set<String> set = read("[\"a\",\"a\"]", in -> in.set(JsonReader::string));
         assertThat(set).containsExactly("a");
