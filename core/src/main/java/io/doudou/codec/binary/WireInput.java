@@ -49,7 +49,8 @@ final class WireInput {
 
     /** Skips this tag of one byte if it is next; returns whether it was. */
     boolean takeByte(int tag) {
-        if (at < limit && bytes[at] == tag) {
+        // The tags of the highest field numbers are negative, like the first of their five bytes.
+        if (at < limit && bytes[at] == tag && tag > 0) {
             at++;
             return true;
         }

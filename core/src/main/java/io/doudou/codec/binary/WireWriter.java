@@ -380,8 +380,7 @@ final class WireWriter extends JsonWriter {
         }
         var bytes = (byte[]) value;
         if (!place.isImplicit || bytes.length > 0) {
-            out.varint(place.tag);
-            out.varint(bytes.length);
+            out.field(place.tag, bytes.length);
             out.put(bytes);
         }
     }

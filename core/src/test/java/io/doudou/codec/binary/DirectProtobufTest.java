@@ -168,6 +168,20 @@ class DirectProtobufTest {
         }
     }
 
+    @Test
+    void theHighestFieldNumberIsWrittenAndRead() {
+        var shapes = ServiceShapes.of("far").record("Far").at((1 << 29) - 1);
+        shapes.field("seal", Cardinality.ONE, FieldKind.BYTES).procedure("Far", "Far", "Far");
+        var far = shapes.build().procedure("Far").orElseThrow().request();
+        var values = new TreeCodec(false).of(far);
+        var value = Map.<String, Object>of("seal", new byte[] {7});
+        var message = BY_JSON.write(far, values, value);
+
+        assertThat(WireWriter.write(far, values, value)).isEqualTo(message);
+        assertThat(json(values, WireReader.read(far, message, values, true)))
+                .isEqualTo("{\"seal\":\"Bw==\"}");
+    }
+
     /** Nested trees; each adds two levels of JSON. */
     private static Map<String, Object> deep(int depth) {
         var tree = Map.<String, Object>of("trees", List.of());
