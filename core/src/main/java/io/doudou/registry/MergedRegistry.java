@@ -7,6 +7,8 @@ import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -32,6 +34,9 @@ final class MergedRegistry implements Registry {
 
     /** How long a new watch waits for the watch of a registry before it looks the service up. */
     private static final Duration FIRST_REPORT_WAIT = Duration.ofMillis(250);
+
+    /** The pause before another attempt to watch a registry that has refused it. */
+    private static final Duration REOPEN_PAUSE = Duration.ofMillis(500);
 
     private final List<Registry> parts;
     private final Ticker ticker;
@@ -83,8 +88,12 @@ final class MergedRegistry implements Registry {
         return parts.stream().map(Registry::host).flatMap(Optional::stream).findFirst();
     }
 
-    /** The results of the registries that succeed; the failure when none does. */
     private <T> List<T> results(Function<Registry, T> operation) {
+        return results(parts, operation);
+    }
+
+    /** The results of the registries that succeed; the failure when none does. */
+    private static <P, T> List<T> results(List<P> parts, Function<P, T> operation) {
         var results = new ArrayList<T>();
         var failures = new ArrayList<ServiceException>();
         for (var part : parts) {
@@ -138,7 +147,7 @@ final class MergedRegistry implements Registry {
 
     @Override
     public Watch watch(String name) {
-        return new MergedWatch(name);
+        return new MergedWatch(name, parts);
     }
 
     /** A node that any registry reports as alive is alive; else the first that knows it decides. */
@@ -188,9 +197,10 @@ final class MergedRegistry implements Registry {
         // Guarded by this.
         private int following;
 
-        MergedWatch(String name) {
-            this.parts = results(registry -> new Part(name, registry));
+        MergedWatch(String name, List<Registry> registries) {
+            this.parts = registries.stream().map(registry -> new Part(name, registry)).toList();
             this.following = parts.size();
+            results(parts, Part::open);
             parts.forEach(Part::start);
         }
 
@@ -228,24 +238,33 @@ final class MergedRegistry implements Registry {
         @Override
         public void close() {
             combined.close();
-            parts.forEach(part -> part.watch.close());
+            parts.forEach(part -> part.worker.close());
         }
 
         /** The latest snapshot of one registry. */
         private final class Part {
 
-            private final Watch watch;
+            private final String name;
+            private final Registry registry;
             private final Worker worker;
             private final Worker fallback;
 
             /** Guarded by the merged watch. */
             private Optional<List<Service>> latest = Optional.empty();
 
+            /** Null while the registry refuses it. Only the worker uses it once it has started. */
+            private @Nullable Watch watch;
+
             Part(String name, Registry registry) {
-                this.watch = registry.watch(name);
+                this.name = name;
+                this.registry = registry;
                 this.worker = workers.create("merged-watch-" + name, this::follow).atEnd(this::end);
-                this.fallback =
-                        workers.create("merged-lookup-" + name, () -> lookUp(name, registry));
+                this.fallback = workers.create("merged-lookup-" + name, this::lookUp);
+            }
+
+            private Watch open() {
+                watch = registry.watch(name);
+                return watch;
             }
 
             private void start() {
@@ -256,13 +275,16 @@ final class MergedRegistry implements Registry {
             private void end() {
                 fallback.close();
                 ended();
+                if (watch != null) {
+                    watch.close();
+                }
             }
 
             /**
              * The watch of a registry that is down reports nothing, which must not hold back the
              * others. A lookup tells such a registry from a slow one, whose nodes still count.
              */
-            private void lookUp(String name, Registry registry) throws InterruptedException {
+            private void lookUp() throws InterruptedException {
                 ticker.sleep(FIRST_REPORT_WAIT);
                 try {
                     if (isSilent(this)) {
@@ -276,7 +298,24 @@ final class MergedRegistry implements Registry {
             }
 
             private void follow() throws InterruptedException {
-                watch.next().ifPresentOrElse(snapshot -> tell(this, snapshot), worker::close);
+                if (watch == null) {
+                    reopen();
+                } else {
+                    watch.next().ifPresentOrElse(snapshot -> tell(this, snapshot), worker::close);
+                }
+            }
+
+            private void reopen() throws InterruptedException {
+                tellIfSilent(this, List.of());
+                ticker.sleep(REOPEN_PAUSE);
+                try {
+                    open();
+                    worker.recovered();
+                } catch (ServiceException down) {
+                    worker.hindered(String.valueOf(down.getMessage()));
+                } catch (IllegalStateException closed) {
+                    worker.close();
+                }
             }
         }
     }
