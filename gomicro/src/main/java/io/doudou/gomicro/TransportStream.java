@@ -38,6 +38,9 @@ final class TransportStream {
         var call = calls.call(opening, Value.json(NOTHING));
         var begun = calls.streams().begin(opening, call, new CallerValues());
         if (Thread.currentThread().isInterrupted()) {
+            if (begun.outcome() instanceof Outcome.Streaming unread) {
+                unread.values().close();
+            }
             fail(stopping());
             return;
         }
