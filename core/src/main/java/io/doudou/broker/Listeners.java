@@ -5,6 +5,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Malformed;
+import io.doudou.fault.Problem;
 import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
@@ -129,10 +130,6 @@ public final class Listeners {
     }
 
     private static String summary(Problems problems) {
-        return String.join(
-                "; ",
-                problems.list().stream()
-                        .map(problem -> problem.name() + " " + problem.detail())
-                        .toList());
+        return String.join("; ", problems.list().stream().map(Problem::sentence).toList());
     }
 }

@@ -1,6 +1,5 @@
 package io.doudou.broker;
 
-import static java.util.stream.Collectors.partitioningBy;
 
 import io.doudou.call.CallScope;
 import io.doudou.fault.Cancelled;
@@ -33,8 +32,8 @@ final class MemoryBroker implements Broker {
     /** Publishers read it without a lock; changes replace the lists, guarded by this. */
     private final Map<String, List<MessageQueue>> topics = new ConcurrentHashMap<>();
 
-    // Guarded by this.
-    private final List<MemorySubscription> subscriptions = new ArrayList<>();
+    private final Subscriptions<MemorySubscription> subscriptions = new Subscriptions<>();
+
     private volatile boolean closed;
 
     MemoryBroker(Ticker ticker, RandomGenerator random) {
@@ -65,7 +64,9 @@ final class MemoryBroker implements Broker {
     /** Reserves space in a fixed order, so that publishers cannot deadlock. */
     private void hand(String topic, Message message) {
         var messageQueues = topics.getOrDefault(topic, List.of());
-        var end = office.ticker().nanos() + patience().toNanos();
+        var end =
+                office.ticker().nanos()
+                        + CallScope.current().remaining(office.ticker(), PUBLISH_WAIT).toNanos();
         var reserved = 0;
         try {
             while (reserved < messageQueues.size()) {
@@ -87,13 +88,6 @@ final class MemoryBroker implements Broker {
         messageQueues.forEach(messageQueue -> messageQueue.put(message));
     }
 
-    private Duration patience() {
-        return CallScope.current()
-                .remaining(office.ticker())
-                .filter(left -> left.compareTo(PUBLISH_WAIT) < 0)
-                .orElse(PUBLISH_WAIT);
-    }
-
     private static Unreachable queueFull(String topic) {
         return new Unreachable(
                 "a subscriber of "
@@ -113,24 +107,17 @@ final class MemoryBroker implements Broker {
         return subscription;
     }
 
+    /** The queue that a subscription joins; a new one unless the topic has one of that name. */
     private MessageQueue messageQueue(String topic, Terms terms) {
-        var before = topics.getOrDefault(topic, List.of());
-        return before.stream()
-                .filter(messageQueue -> messageQueue.isOf(terms))
-                .findFirst()
-                .orElseGet(
-                        () ->
-                                added(
-                                        topic,
-                                        before,
-                                        new MessageQueue(terms, budget, office.ticker())));
-    }
-
-    private MessageQueue added(String topic, List<MessageQueue> before, MessageQueue messageQueue) {
-        var more = new ArrayList<>(before);
-        more.add(messageQueue);
-        topics.put(topic, List.copyOf(more));
-        return messageQueue;
+        var all = new ArrayList<>(topics.getOrDefault(topic, List.of()));
+        for (var messageQueue : all) {
+            if (messageQueue.isOf(terms)) {
+                return messageQueue;
+            }
+        }
+        all.add(new MessageQueue(terms, budget, office.ticker()));
+        topics.put(topic, List.copyOf(all));
+        return all.getLast();
     }
 
     /** Removes a subscription; returns true when it is the last of its queue. */
@@ -150,29 +137,13 @@ final class MemoryBroker implements Broker {
         return rest.isEmpty() ? Optional.empty() : Optional.of(rest);
     }
 
-    /** Closes dead-letter subscriptions last, because the others may still publish to them. */
     @Override
     public void close() {
-        Map<Boolean, List<MemorySubscription>> open;
+        // Under the lock, so that no subscription is added after this.
         synchronized (this) {
             closed = true;
-            open =
-                    subscriptions.stream()
-                            .collect(partitioningBy(each -> DeadLetter.isTopic(each.topic())));
         }
-        closeTogether(open.getOrDefault(false, List.of()));
-        closeTogether(open.getOrDefault(true, List.of()));
-    }
-
-    private static void closeTogether(List<MemorySubscription> open) {
-        var closing = open.stream().map(each -> Thread.ofVirtual().start(each::close)).toList();
-        try {
-            for (var thread : closing) {
-                thread.join();
-            }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        subscriptions.close();
     }
 
     private void requireOpen() {

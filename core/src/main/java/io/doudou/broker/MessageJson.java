@@ -37,13 +37,9 @@ public final class MessageJson {
     public static Message read(byte[] json) {
         var problems = new Problems();
         var message = JsonReader.read(json, "message", CODEC, problems);
-        problems.list().stream()
-                .findFirst()
-                .ifPresent(
-                        problem -> {
-                            throw new IllegalArgumentException(
-                                    problem.name() + " " + problem.detail());
-                        });
+        if (problems.count() > 0) {
+            throw new IllegalArgumentException(problems.list().getFirst().sentence());
+        }
         return message;
     }
 

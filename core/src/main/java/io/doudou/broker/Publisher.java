@@ -22,11 +22,7 @@ public interface Publisher<T> {
 
     /** Publishes values as JSON. */
     static <T> Publisher<T> json(Broker broker, String topic, JsonCodec<T> codec) {
-        return event ->
-                broker.publish(
-                        topic,
-                        Message.of(JsonWriter.write(codec, event))
-                                .with(Message.CONTENT_TYPE, "application/json"));
+        return json(broker, topic, codec, _ -> null);
     }
 
     /**
