@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -258,16 +257,9 @@ public final class FollowedServices implements AutoCloseable {
             var missing =
                     known.nodes().stream().filter(node -> !present.contains(node.id())).toList();
             if (!missing.isEmpty()) {
-                versions.merge(
-                        known.version(), known.withNodes(missing), FollowedServices::together);
+                versions.merge(known.version(), known.withNodes(missing), Service::withNodesOf);
             }
         }
         return List.copyOf(versions.values());
-    }
-
-    private static Service together(Service one, Service other) {
-        var nodes = new ArrayList<>(one.nodes());
-        nodes.addAll(other.nodes());
-        return one.withNodes(nodes);
     }
 }

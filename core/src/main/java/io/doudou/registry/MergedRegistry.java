@@ -13,12 +13,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -120,29 +118,14 @@ final class MergedRegistry implements Registry {
     /** Merges services by version; for a node in several registries, the first registry wins. */
     private static List<Service> merged(List<List<Service>> results) {
         var versions = new LinkedHashMap<String, Service>();
-        var seen = new LinkedHashSet<String>();
-        for (var versionsFound : results) {
-            for (var version : versionsFound) {
-                add(version, versions, seen);
+        var seen = new HashSet<String>();
+        for (var version : results.stream().flatMap(List::stream).toList()) {
+            var unseen = version.nodes().stream().filter(node -> seen.add(node.id())).toList();
+            if (!unseen.isEmpty()) {
+                versions.merge(version.version(), version.withNodes(unseen), Service::withNodesOf);
             }
         }
         return List.copyOf(versions.values());
-    }
-
-    private static void add(Service version, Map<String, Service> versions, Set<String> seen) {
-        var nodes = new ArrayList<Node>();
-        var before = versions.get(version.version());
-        if (before != null) {
-            nodes.addAll(before.nodes());
-        }
-        for (var node : version.nodes()) {
-            if (seen.add(node.id())) {
-                nodes.add(node);
-            }
-        }
-        if (!nodes.isEmpty()) {
-            versions.put(version.version(), (before == null ? version : before).withNodes(nodes));
-        }
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.doudou.registry;
 
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,16 +85,10 @@ public final class MicroForm {
         for (var each : told) {
             for (var node : each.nodes()) {
                 var one = restored(each.withNodes(List.of(node)));
-                versions.merge(one.version(), one, MicroForm::together);
+                versions.merge(one.version(), one, Service::withNodesOf);
             }
         }
         return List.copyOf(versions.values());
-    }
-
-    private static Service together(Service one, Service other) {
-        var nodes = new ArrayList<>(one.nodes());
-        nodes.addAll(other.nodes());
-        return one.withNodes(nodes);
     }
 
     private static Service restored(Service told, Node node, Registered registered) {

@@ -2,6 +2,7 @@ package io.doudou.registry;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One version of a service and the nodes that offer it; keyed by name and version.
@@ -32,5 +33,10 @@ public record Service(
     /** Returns a copy with other nodes. */
     public Service withNodes(List<Node> others) {
         return new Service(name, version, metadata, endpoints, others);
+    }
+
+    /** Returns a copy that also has the nodes of {@code other}, after its own. */
+    Service withNodesOf(Service other) {
+        return withNodes(Stream.concat(nodes.stream(), other.nodes.stream()).toList());
     }
 }
