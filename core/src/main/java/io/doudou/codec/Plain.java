@@ -116,19 +116,15 @@ enum Plain {
     }
 
     private static Float parseFloat(String text) {
-        var value = (float) parsePlainDouble(text);
+        var value = (float) parseDouble(text);
         if (!Float.isFinite(value)) {
             throw new IllegalArgumentException(text);
         }
         return value;
     }
 
-    private static Double parseDouble(String text) {
-        return parsePlainDouble(text);
-    }
-
     /** Java's own parser also accepts blanks, hexadecimal digits, suffixes, NaN and Infinity. */
-    private static double parsePlainDouble(String text) {
+    private static double parseDouble(String text) {
         for (int i = 0; i < text.length(); i++) {
             if ("0123456789+-.eE".indexOf(text.charAt(i)) < 0) {
                 throw new IllegalArgumentException(text);

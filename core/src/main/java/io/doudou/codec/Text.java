@@ -38,10 +38,6 @@ sealed interface Text<T> {
     /** For an enum, by the names of its constants. */
     record OfEnum<E extends Enum<E>>(Class<E> type, @Nullable E unknown) implements Text<E> {
 
-        public OfEnum(Class<E> type) {
-            this(type, null);
-        }
-
         @Override
         public E parse(String text) {
             try {

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.ZoneId;
-import java.time.zone.ZoneRules;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ record CronSchedule(
         BitSet months,
         BitSet weekdays,
         boolean anyDay,
-        ZoneRules rules,
         ZoneId zone)
         implements Schedule {
 
@@ -65,7 +63,6 @@ record CronSchedule(
                         new CronField("month", 1, 12, MONTHS).parse(fields[3]),
                         weekdays,
                         !fields[2].startsWith("*") && !fields[4].startsWith("*"),
-                        zone.getRules(),
                         zone);
         if (!schedule.everComes()) {
             throw new IllegalArgumentException("the time \"" + expression + "\" never comes");
@@ -110,6 +107,7 @@ record CronSchedule(
 
     /** The instants of a local time: exactly one, except at a DST transition. */
     private Stream<Instant> instants(LocalDateTime time) {
+        var rules = zone.getRules();
         var offsets = rules.getValidOffsets(time);
         if (offsets.isEmpty()) {
             return Stream.of(rules.getTransition(time).getInstant());

@@ -177,7 +177,7 @@ public final class Settings {
 
     /** The text of any variable, whether or not it is an option: {@code USERSVC}. */
     public Optional<String> text(String name) {
-        var found = find(name);
+        var found = find(name, List.of());
         if (found.isPresent()) {
             return Optional.of(found.get().text());
         }
@@ -272,28 +272,18 @@ public final class Settings {
 
     /** The value that the operator set; a blank one counts as unset, except for string options. */
     private Optional<Found> chosen(Option<?> option) {
-        var found = find(option);
+        var found = find(option.key(), option.otherKeys());
         var isChoice = found.isPresent() && (option.isText() || !found.get().text().isBlank());
         return isChoice ? found : Optional.empty();
     }
 
-    /** Searches each source for the option's key, then for its aliases. */
-    private Optional<Found> find(Option<?> option) {
+    /** Searches each source for the key, then for its aliases. */
+    private Optional<Found> find(String key, List<String> otherKeys) {
         for (var source : sources) {
-            var text = source.text(option.key());
-            for (var other : option.otherKeys()) {
+            var text = source.text(key);
+            for (var other : otherKeys) {
                 text = text.isPresent() ? text : source.text(other);
             }
-            if (text.isPresent()) {
-                return Optional.of(new Found(text.get(), source.origin()));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Optional<Found> find(String name) {
-        for (var source : sources) {
-            var text = source.text(name);
             if (text.isPresent()) {
                 return Optional.of(new Found(text.get(), source.origin()));
             }

@@ -185,9 +185,6 @@ final class GrpcFrames {
         }
         in.get(message, at, count);
         at += count;
-        if (at == length && message.length > length) {
-            message = Arrays.copyOf(message, length);
-        }
     }
 
     private byte[] decompressed() {

@@ -1,7 +1,6 @@
 package io.doudou.protoc;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 
@@ -70,16 +69,8 @@ final class Imports {
         return simple;
     }
 
-    String of(Descriptor message) {
-        return ofFile(message);
-    }
-
-    String of(EnumDescriptor type) {
-        return ofFile(type);
-    }
-
-    /** The name of a type of a {@code .proto} file. */
-    private String ofFile(GenericDescriptor type) {
+    /** The name of a message or enum of a {@code .proto} file. */
+    String of(GenericDescriptor type) {
         var from = Names.packageOf(type.getFile());
         var name = Names.within(type);
         int dot = name.indexOf('.');

@@ -187,7 +187,7 @@ final class ByteOutput {
         return end - 1;
     }
 
-    /** Reserves one byte for a length, which is usually enough; returns its position. */
+    /** Reserves one byte for a length or count, which is usually enough; returns its position. */
     int beginLength() {
         put(0);
         return end - 1;

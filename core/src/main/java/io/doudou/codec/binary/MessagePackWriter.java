@@ -26,7 +26,7 @@ final class MessagePackWriter {
         switch (shape.form()) {
             case RECORD -> {
                 JsonInput.expect(in, JsonToken.START_OBJECT);
-                int begin = reserve();
+                int begin = out.beginLength();
                 end(begin, members(shape, in), 0x80, MAP_16);
             }
             case CHOICE -> choice(shape, in);
@@ -39,7 +39,7 @@ final class MessagePackWriter {
     /** Relies on the discriminator being first, as this framework writes it. */
     private void choice(MessageShape shape, JsonParser in) throws IOException {
         JsonInput.expect(in, JsonToken.START_OBJECT);
-        int begin = reserve();
+        int begin = out.beginLength();
         var field = JsonInput.chosen(shape, in);
         text(shape.discriminator());
         text(field.name());
@@ -48,7 +48,7 @@ final class MessagePackWriter {
 
     private void oneof(MessageShape shape, JsonParser in) throws IOException {
         JsonInput.expect(in, JsonToken.START_OBJECT);
-        int begin = reserve();
+        int begin = out.beginLength();
         var field = JsonInput.chosen(shape, in);
         text(shape.discriminator());
         text(field.name());
@@ -89,7 +89,7 @@ final class MessagePackWriter {
 
     private void many(FieldShape field, JsonParser in) throws IOException {
         JsonInput.expect(in, JsonToken.START_ARRAY);
-        int begin = reserve();
+        int begin = out.beginLength();
         int count = 0;
         while (in.nextToken() != JsonToken.END_ARRAY) {
             one(field, in);
@@ -100,7 +100,7 @@ final class MessagePackWriter {
 
     private void map(FieldShape field, JsonParser in) throws IOException {
         JsonInput.expect(in, JsonToken.START_OBJECT);
-        int begin = reserve();
+        int begin = out.beginLength();
         int count = 0;
         for (var key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
             text(key);
@@ -204,13 +204,6 @@ final class MessagePackWriter {
     private void sized(int kind, long value, int bytes) {
         out.put(kind);
         out.bigEndian(value, bytes);
-    }
-
-    /** Reserves one byte for a count, which is usually enough. */
-    private int reserve() {
-        int place = out.length();
-        out.put(0);
-        return place;
     }
 
     private void end(int begin, int count, int shortKind, int longKind) {

@@ -58,9 +58,7 @@ final class ProtobufReader {
             case DURATION -> out.value(duration(found).toString());
         }
         scan.release(mark);
-        if (out.length() > jsonBytesMax) {
-            throw tooLarge();
-        }
+        checkSize();
     }
 
     private void record(MessageShape shape, ProtobufScan.Fields found) {
@@ -196,9 +194,7 @@ final class ProtobufReader {
             } else {
                 single(field, each);
             }
-            if (out.length() > jsonBytesMax) {
-                throw tooLarge();
-            }
+            checkSize();
         }
         out.endList();
         depth--;
@@ -253,9 +249,7 @@ final class ProtobufReader {
             one(value, found.first(1), found.last(1));
         }
         scan.release(mark);
-        if (out.length() > jsonBytesMax) {
-            throw tooLarge();
-        }
+        checkSize();
     }
 
     private void zero(FieldShape field) {
@@ -362,7 +356,9 @@ final class ProtobufReader {
         }
     }
 
-    private Malformed tooLarge() {
-        return scan.broken("expands to more than " + jsonBytesMax + " bytes of JSON");
+    private void checkSize() {
+        if (out.length() > jsonBytesMax) {
+            throw scan.broken("expands to more than " + jsonBytesMax + " bytes of JSON");
+        }
     }
 }
