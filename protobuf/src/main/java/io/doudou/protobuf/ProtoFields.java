@@ -1,5 +1,7 @@
 package io.doudou.protobuf;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import io.doudou.fault.Malformed;
 
 import java.io.ByteArrayOutputStream;
@@ -43,6 +45,13 @@ public final class ProtoFields {
         return this;
     }
 
+    /** Adds a number as eight bytes, even if it is zero. */
+    public ProtoFields fixed64(int field, long value) {
+        varint((long) field << 3 | FIXED_64);
+        out.writeBytes(ByteBuffer.allocate(Long.BYTES).order(LITTLE_ENDIAN).putLong(value).array());
+        return this;
+    }
+
     /** Adds a string, unless it is empty. */
     public ProtoFields text(int field, String value) {
         return value.isEmpty() ? this : bytes(field, value.getBytes(StandardCharsets.UTF_8));
@@ -76,20 +85,20 @@ public final class ProtoFields {
     }
 
     /**
-     * Reads a message, skipping fixed-size fields; proto2 groups are refused.
+     * Reads a message, skipping numbers of four bytes; proto2 groups are refused.
      *
      * @throws Malformed when the bytes are not a valid message
      */
     public static void read(byte[] message, Receiver to) {
         try {
-            var in = ByteBuffer.wrap(message);
+            var in = ByteBuffer.wrap(message).order(LITTLE_ENDIAN);
             while (in.hasRemaining()) {
                 var tag = readVarint(in);
                 var field = (int) (tag >>> 3);
                 switch ((int) tag & 7) {
                     case VARINT -> to.field(field, readVarint(in), new byte[0]);
                     case BYTES -> to.field(field, 0, readBytes(in));
-                    case FIXED_64 -> in.getLong();
+                    case FIXED_64 -> to.field(field, in.getLong(), new byte[0]);
                     case FIXED_32 -> in.getInt();
                     default -> throw new Malformed("the message has a field of an unknown kind");
                 }
