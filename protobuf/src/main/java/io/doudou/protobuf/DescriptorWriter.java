@@ -5,6 +5,7 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
+import io.doudou.codec.ServiceShapes;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,13 @@ final class DescriptorWriter {
                                     .toList();
                     return new ProtoNames(types, constants);
                 });
+    }
+
+    /** A file with these messages and enums, and no service. */
+    static byte[] file(String name, ServiceShapes types) {
+        var shapes = new PackageShapes();
+        shapes.add("", types);
+        return new DescriptorWriter(types.packageName(), shapes).file(name, List.of());
     }
 
     /** A file with all messages and enums, and these services. */

@@ -39,9 +39,7 @@ public final class Descriptors {
 
     /** If a service has a message of the same name, that one takes precedence. */
     private void addDetails(String file, ServiceShapes details) {
-        var shapes = new PackageShapes();
-        shapes.add("", details);
-        var descriptor = new DescriptorWriter(details.packageName(), shapes).file(file, List.of());
+        var descriptor = DescriptorWriter.file(file, details);
         files.putIfAbsent(file, descriptor);
         for (var message : details.messages()) {
             symbols.putIfAbsent(details.packageName() + "." + message.name(), descriptor);
