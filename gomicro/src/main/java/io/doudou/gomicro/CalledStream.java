@@ -5,6 +5,7 @@ import io.doudou.codec.Codecs;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
+import io.doudou.protobuf.MessageForm;
 
 import java.util.Optional;
 
@@ -74,7 +75,7 @@ final class CalledStream {
         try {
             return called.form().toJson(shape.orElseThrow().request(), called.message());
         } catch (Malformed broken) {
-            throw MicroCalls.malformed(broken);
+            throw MessageForm.malformed(broken);
         }
     }
 
@@ -91,7 +92,7 @@ final class CalledStream {
         try {
             return last.form().fromJson(shape.orElseThrow().response(), json);
         } catch (IllegalArgumentException unfit) {
-            throw MicroCalls.unfit(unfit);
+            throw MessageForm.unencodable(unfit);
         }
     }
 

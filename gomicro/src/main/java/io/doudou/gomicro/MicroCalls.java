@@ -3,7 +3,6 @@ package io.doudou.gomicro;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codecs;
 import io.doudou.codec.ProcedureShape;
-import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.protobuf.MessageForm;
@@ -24,15 +23,6 @@ import java.util.function.Function;
 final class MicroCalls {
 
     private static final byte[] OPENING = {'{', '}'};
-
-    /** A placeholder: JSON messages need no descriptors. */
-    private static final ProcedureShape JSON_SHAPE =
-            ServiceShapes.of("")
-                    .record("Untold")
-                    .procedure("", "Untold", "Untold")
-                    .build()
-                    .procedure("")
-                    .orElseThrow();
 
     private final Served application;
 
@@ -68,7 +58,7 @@ final class MicroCalls {
             return form.answer(called, CallResult.failed(unknown(called.procedure())));
         }
         var told = told(headers, scheme, called);
-        var shape = told.form().isJson() ? Optional.of(JSON_SHAPE) : procedure.shape();
+        var shape = told.form().isJson() ? Optional.of(MessageForm.JSON_SHAPE) : procedure.shape();
         return shape.isEmpty()
                 ? CallForm.unsupported(told.form().contentType()).answer()
                 : form.answer(told, result(headers, procedure, told, shape.get(), calls));
@@ -103,7 +93,7 @@ final class MicroCalls {
         } catch (Fault unreadable) {
             return CallResult.failed(service, unreadable);
         } catch (Malformed broken) {
-            return CallResult.failed(service, malformed(broken));
+            return CallResult.failed(service, MessageForm.malformed(broken));
         }
     }
 
@@ -114,7 +104,7 @@ final class MicroCalls {
                 try {
                     yield CallResult.done(form.message(shape.response(), done.value()));
                 } catch (IllegalArgumentException unfit) {
-                    yield CallResult.failed(service, unfit(unfit));
+                    yield CallResult.failed(service, MessageForm.unencodable(unfit));
                 }
             }
             case Outcome.Failed failed ->
@@ -124,17 +114,6 @@ final class MicroCalls {
                 yield CallResult.failed(service, unopened(service));
             }
         };
-    }
-
-    /** The error for a client whose message is malformed. */
-    static Fault malformed(RuntimeException broken) {
-        return new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
-    }
-
-    /** The error for a client whose response cannot be encoded. */
-    static Fault unfit(IllegalArgumentException unfit) {
-        var rule = "The response cannot be encoded: " + unfit.getMessage();
-        return new Fault(500, "answer.unencodable", rule);
     }
 
     private static Fault unopened(String procedure) {

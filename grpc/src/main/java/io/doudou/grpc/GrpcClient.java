@@ -40,8 +40,8 @@ final class GrpcClient implements Protocol.Client {
     public Outcome call(NodeCall call) {
         var known = call.shape();
         var form = form(known.isPresent());
-        var sent = known.orElse(GrpcServer.JSON_SHAPE).request();
-        var received = known.orElse(GrpcServer.JSON_SHAPE).response();
+        var sent = known.orElse(MessageForm.JSON_SHAPE).request();
+        var received = known.orElse(MessageForm.JSON_SHAPE).response();
         var path = "/" + node.service() + "." + call.procedure().replace('.', '/');
         var headers = headers(call, form);
         var type = form.contentType();

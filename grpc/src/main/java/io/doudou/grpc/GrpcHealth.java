@@ -6,6 +6,7 @@ import io.doudou.codec.JsonParts;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
+import io.doudou.protobuf.MessageForm;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
@@ -140,7 +141,7 @@ final class GrpcHealth {
             var name = request == null ? null : JsonParts.ofObject(request).get("service");
             return name == null || JsonParts.isNull(name) ? "" : JsonParts.text(name);
         } catch (IllegalArgumentException broken) {
-            throw new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
+            throw MessageForm.malformed(broken);
         }
     }
 }

@@ -5,8 +5,8 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.JsonParts;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.ServiceShapes;
-import io.doudou.fault.Fault;
 import io.doudou.protobuf.Descriptors;
+import io.doudou.protobuf.MessageForm;
 import io.doudou.stream.Source;
 
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ final class GrpcReflection {
         try {
             return JsonWriter.write(this::write, new Request(request));
         } catch (IllegalArgumentException broken) {
-            throw new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
+            throw MessageForm.malformed(broken);
         }
     }
 

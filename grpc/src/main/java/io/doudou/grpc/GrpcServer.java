@@ -2,7 +2,6 @@ package io.doudou.grpc;
 
 import io.doudou.call.HeaderList;
 import io.doudou.codec.ProcedureShape;
-import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.protocol.CallMetadata;
@@ -42,15 +41,6 @@ final class GrpcServer implements Protocol.Server {
     /** Headers of plain HTTP responses, which are not passed on as gRPC metadata. */
     private static final Set<String> BODY_HEADERS =
             Set.of("Allow", "Cache-Control", "Vary", "X-Accel-Buffering");
-
-    /** A placeholder for the descriptors of a method that has none and so takes only JSON. */
-    static final ProcedureShape JSON_SHAPE =
-            ServiceShapes.of("")
-                    .record("Json")
-                    .procedure("", "Json", "Json")
-                    .build()
-                    .procedure("")
-                    .orElseThrow();
 
     private final Served application;
     private final Map<String, Procedure> builtIn;
@@ -141,7 +131,11 @@ final class GrpcServer implements Protocol.Server {
     private static ProcedureShape shape(Procedure procedure, MessageForm form) {
         return procedure
                 .shape()
-                .or(() -> form.isFramedJson() ? Optional.of(JSON_SHAPE) : Optional.empty())
+                .or(
+                        () ->
+                                form.isFramedJson()
+                                        ? Optional.of(MessageForm.JSON_SHAPE)
+                                        : Optional.empty())
                 .orElseThrow(() -> unsupported(form.contentType()));
     }
 
@@ -181,10 +175,7 @@ final class GrpcServer implements Protocol.Server {
         try {
             return form.message(shape.response(), value);
         } catch (IllegalArgumentException unfit) {
-            throw new Fault(
-                    500,
-                    "answer.unencodable",
-                    "The response cannot be encoded: " + unfit.getMessage());
+            throw MessageForm.unencodable(unfit);
         }
     }
 

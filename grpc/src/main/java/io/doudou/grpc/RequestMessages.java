@@ -2,7 +2,6 @@ package io.doudou.grpc;
 
 import io.doudou.codec.MessageShape;
 import io.doudou.fault.Cancelled;
-import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unknown;
 import io.doudou.protobuf.MessageForm;
@@ -38,7 +37,7 @@ final class RequestMessages implements Source<byte[]> {
             var message = frames.next(body, request::keep);
             return message == null ? null : form.unframedToJson(shape, message);
         } catch (Malformed broken) {
-            throw new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
+            throw MessageForm.malformed(broken);
         } catch (InterruptedIOException interrupted) {
             throw new Cancelled("interrupted while messages are read", interrupted);
         } catch (IOException broken) {

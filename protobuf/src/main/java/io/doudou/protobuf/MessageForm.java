@@ -3,7 +3,10 @@ package io.doudou.protobuf;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.ProcedureShape;
+import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
+import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.protocol.Call;
 import io.doudou.protocol.Value;
@@ -21,6 +24,15 @@ public final class MessageForm {
 
     /** The default for messages without a content type. */
     public static final String PROTOBUF = "application/protobuf";
+
+    /** A placeholder for the descriptors of a method whose messages are plain JSON. */
+    public static final ProcedureShape JSON_SHAPE =
+            ServiceShapes.of("")
+                    .record("Json")
+                    .procedure("", "Json", "Json")
+                    .build()
+                    .procedure("")
+                    .orElseThrow();
 
     private static final Optional<MessageForm> AS_JSON = Optional.of(JSON);
     private static final int FRAME_HEAD_BYTES = 5;
@@ -166,5 +178,16 @@ public final class MessageForm {
         var content = new byte[in.remaining()];
         in.get(content);
         return content;
+    }
+
+    /** The error for a client whose message is malformed. */
+    public static Fault malformed(RuntimeException broken) {
+        return new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
+    }
+
+    /** The error for a client whose response cannot be encoded. */
+    public static Fault unencodable(IllegalArgumentException unfit) {
+        var rule = "The response cannot be encoded: " + unfit.getMessage();
+        return new Fault(500, "answer.unencodable", rule);
     }
 }
