@@ -7,7 +7,6 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -17,9 +16,7 @@ class CallScopeTest {
 
     @Test
     void theScopeIsThatOfTheCallAndEndsWithIt() {
-        var scope =
-                new CallScope(
-                        "r1", OptionalLong.empty(), Optional.empty(), Optional.empty(), Map.of());
+        var scope = CallScope.named("r1");
         assertThat(scope.call(CallScope::current)).isSameAs(scope);
         assertThat(CallScope.current()).isSameAs(CallScope.NONE);
     }

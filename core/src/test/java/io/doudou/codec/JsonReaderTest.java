@@ -67,19 +67,15 @@ class JsonReaderTest {
     /** Go writes null for nil slices and maps. */
     @Test
     void nullIsAnEmptyListMapOrArrayOfBytes() {
-        List<String> list = nothing(in -> in.list(JsonReader::string));
-        Set<String> set = nothing(in -> in.set(JsonReader::string));
-        Map<String, String> map = nothing(in -> in.map(JsonReader::string));
-        byte[] bytes = nothing(in -> in.scalar(Scalar.BYTES));
+        List<String> list = read("null", in -> in.list(JsonReader::string));
+        Set<String> set = read("null", in -> in.set(JsonReader::string));
+        Map<String, String> map = read("null", in -> in.map(JsonReader::string));
+        byte[] bytes = read("null", in -> in.scalar(Scalar.BYTES));
         assertThat(list).isEmpty();
         assertThat(set).isEmpty();
         assertThat(map).isEmpty();
         assertThat(bytes).isEmpty();
         assertThat(problems.list()).isEmpty();
-    }
-
-    private <T> T nothing(JsonCodec.Read<T> read) {
-        return JsonReader.read("null".getBytes(UTF_8), "value", read, problems);
     }
 
     @Test

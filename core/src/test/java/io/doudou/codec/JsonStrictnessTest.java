@@ -165,27 +165,18 @@ class JsonStrictnessTest {
     void manyProblemsCostNoMoreThanTheLimit() {
         var text = "[" + "{},".repeat(100_000) + "{}]";
         var problems = new Problems();
-        JsonReader.read(text.getBytes(UTF_8), "body", listOfText(), problems);
+        JsonReader.read(text.getBytes(UTF_8), "body", in -> in.list(JsonReader::string), problems);
         assertThat(problems.list()).hasSize(Problems.PROBLEMS_MAX);
         assertThat(problems.count()).isEqualTo(100_001);
     }
 
     private static List<Problem> problemsOf(byte[] json) {
         var problems = new Problems();
-        JsonReader.read(json, "body", anything(), problems);
+        JsonReader.read(json, "body", JsonStrictnessTest::skip, problems);
         return problems.list();
     }
 
-    private static JsonCodec<List<String>> listOfText() {
-        return JsonCodec.of(in -> in.list(JsonReader::string), (out, value) -> out.nullValue());
-    }
-
-    /** Reads any JSON value through the reader's own methods. */
-    private static JsonCodec<@Nullable Object> anything() {
-        return JsonCodec.of(JsonStrictnessTest::readAnything, (out, value) -> out.nullValue());
-    }
-
-    static @Nullable Object readAnything(JsonReader in) {
+    private static @Nullable Object skip(JsonReader in) {
         in.skip();
         return null;
     }

@@ -1,5 +1,6 @@
 package io.doudou.service;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,10 +29,7 @@ class ReplyTest {
     void callersWithAStaleVersionAreRefused() {
         assertThatThrownBy(() -> check("\"v2\""))
                 .isInstanceOfSatisfying(
-                        Fault.class,
-                        fault ->
-                                org.assertj.core.api.Assertions.assertThat(fault.status())
-                                        .isEqualTo(412));
+                        Fault.class, fault -> assertThat(fault.status()).isEqualTo(412));
         // A weak tag does not say that the bytes are the same.
         assertThatThrownBy(() -> check("W/\"v3\"")).isInstanceOf(Fault.class);
     }

@@ -41,7 +41,7 @@ final class Generation {
     }
 
     /** Files by their names; {@code protoc} lists each after those that it imports. */
-    private static Map<String, FileDescriptor> link(List<FileDescriptorProto> files) {
+    static Map<String, FileDescriptor> link(List<FileDescriptorProto> files) {
         var linked = new LinkedHashMap<String, FileDescriptor>();
         for (var file : files) {
             var imports =

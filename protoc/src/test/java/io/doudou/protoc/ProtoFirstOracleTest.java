@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 
 /**
@@ -111,15 +109,7 @@ class ProtoFirstOracleTest {
     }
 
     private FileDescriptor descriptor(Protoc protoc, String file) throws Exception {
-        var linked = new HashMap<String, FileDescriptor>();
-        for (var each : protoc.understood(GOOD, output, FILES).getFileList()) {
-            var imports =
-                    each.getDependencyList().stream()
-                            .map(linked::get)
-                            .toArray(FileDescriptor[]::new);
-            linked.put(each.getName(), FileDescriptor.buildFrom(each, imports));
-        }
-        return Map.copyOf(linked).get(file);
+        return Generation.link(protoc.understood(GOOD, output, FILES).getFileList()).get(file);
     }
 
     private ClassLoader compiled(Protoc protoc) throws Exception {

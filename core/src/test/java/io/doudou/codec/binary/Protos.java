@@ -114,25 +114,8 @@ final class Protos {
     }
 
     private static Type type(FieldKind kind) {
-        return switch (kind) {
-            case BOOL -> Type.TYPE_BOOL;
-            case INT32 -> Type.TYPE_INT32;
-            case INT64 -> Type.TYPE_INT64;
-            case UINT32 -> Type.TYPE_UINT32;
-            case UINT64 -> Type.TYPE_UINT64;
-            case SINT32 -> Type.TYPE_SINT32;
-            case SINT64 -> Type.TYPE_SINT64;
-            case FIXED32 -> Type.TYPE_FIXED32;
-            case FIXED64 -> Type.TYPE_FIXED64;
-            case SFIXED32 -> Type.TYPE_SFIXED32;
-            case SFIXED64 -> Type.TYPE_SFIXED64;
-            case FLOAT -> Type.TYPE_FLOAT;
-            case DOUBLE -> Type.TYPE_DOUBLE;
-            case STRING, TEXT, DECIMAL -> Type.TYPE_STRING;
-            case BYTES -> Type.TYPE_BYTES;
-            case ENUM -> Type.TYPE_ENUM;
-            case MESSAGE -> Type.TYPE_MESSAGE;
-        };
+        var isText = kind == FieldKind.TEXT || kind == FieldKind.DECIMAL;
+        return isText ? Type.TYPE_STRING : Type.valueOf("TYPE_" + kind);
     }
 
     static Twin random(MessageShape shape, Descriptor descriptor, Random random) {
