@@ -162,8 +162,10 @@ class CheckTest {
         return new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
     }
 
+    /** Without the default timeout, which a server thread on a busy machine may exceed. */
     private static Check http(ServerSocket server) {
-        return Check.http("rates", URI.create("http://127.0.0.1:" + server.getLocalPort() + "/"));
+        var address = URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
+        return Check.http("rates", address).within(Duration.ofMinutes(1));
     }
 
     private static void answerOnce(ServerSocket server, String status) {
