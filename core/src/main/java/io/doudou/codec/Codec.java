@@ -12,8 +12,8 @@ import java.util.List;
  *
  * <p>Input may be malicious: a codec allocates memory in proportion to the actual input, never to a
  * declared length, nests no deeper than {@link JsonReader#DEPTH_MAX}, and gives up when the JSON
- * grows beyond {@link #jsonBytesMax}. Unknown names and numbers are ignored, because callers of
- * another version send them.
+ * grows beyond {@link #jsonBytesMax}. Unknown fields are ignored, because callers of another
+ * version send them.
  */
 public interface Codec {
 

@@ -30,7 +30,7 @@ import java.util.Set;
  *       RFC 8259 allows.
  *   <li>{@code null} in the place of a list, a map or bytes is an empty one: programs in Go write
  *       it so.
- *   <li>A repeated name in one object is a problem; an unknown name is skipped.
+ *   <li>A field or map key that appears twice is a problem; an unknown name is skipped.
  * </ul>
  *
  * <p>Subclasses may read another encoding as if it were JSON, so that generated codecs read it
@@ -85,7 +85,7 @@ public abstract class JsonReader {
         return JsonTextReader.read(json, "answer", codec::read, problems, false, Values.of(codec));
     }
 
-    /** Consumes a {@code null} when one is next. */
+    /** Consumes a {@code null} if one is next; in a form or XML also a blank or missing value. */
     public abstract boolean takeNull();
 
     /**
@@ -111,7 +111,7 @@ public abstract class JsonReader {
 
     public abstract long longValue();
 
-    /** Reads an integer of any size, clamped to the range of a {@code long}. */
+    /** Reads an integer of up to 1000 digits, clamped to the range of a {@code long}. */
     public long clampedLong() {
         return longValue();
     }
@@ -188,8 +188,8 @@ public abstract class JsonReader {
 
     /**
      * Looks ahead for the string field {@code name} anywhere in the next object, without consuming
-     * anything. If it is missing or not a string, records a problem, skips the value and returns an
-     * empty string.
+     * anything. If it is missing, empty, not a string or beyond the look-ahead limit, records a
+     * problem, skips the value and returns an empty string.
      */
     public abstract String discriminator(String name);
 
@@ -198,7 +198,7 @@ public abstract class JsonReader {
 
     /**
      * Records a problem with the last value when a constraint does not hold, unless the value
-     * already has a problem of another kind.
+     * already has a problem of another kind. Does nothing in a response.
      *
      * @param rule continues a sentence that begins with the value's path: "must be at most 100"
      */

@@ -22,7 +22,10 @@ final class JsonTextReader extends JsonReader {
     private final Tokens tokens;
     private final String name;
     private final Problems problems;
+
+    /** Whether constraints are checked: false for responses. */
     private final boolean limited;
+
     private final Values values;
     private final boolean tolerant;
 

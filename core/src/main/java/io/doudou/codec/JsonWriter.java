@@ -70,12 +70,12 @@ public abstract class JsonWriter {
         value(value);
     }
 
-    /** Writes an integer of any size as a string. */
+    /** Like {@link #quoted(long)}, for an integer of any size. */
     public void quoted(BigInteger value) {
         value(value);
     }
 
-    /** Writes a decimal number as a string, without an exponent. */
+    /** Like {@link #quoted(long)}, for a decimal number; the string has no exponent. */
     public void quoted(BigDecimal value) {
         value(value);
     }
@@ -149,6 +149,6 @@ public abstract class JsonWriter {
         any(value);
     }
 
-    /** The length of the document so far. */
+    /** The length of the document so far, in bytes. */
     public abstract int length();
 }

@@ -100,6 +100,7 @@ public final class Scalar<T> {
         return new Scalar<>(oneOf(names), Text.OfNamedEnum.of(type, names, unknown));
     }
 
+    /** The module {@code data} recognizes an unknown constant by the beginning of this rule. */
     private static String oneOf(List<String> names) {
         return "one of " + String.join(", ", names);
     }

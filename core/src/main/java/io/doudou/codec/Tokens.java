@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * The tokens of one document, the only class of the reader that uses Jackson. It accepts nothing
- * but RFC 8259; anything else ends in {@link NotJson}. Not thread-safe.
+ * The tokens of one document, the only class of the reader that calls Jackson's parser. It accepts
+ * nothing but RFC 8259; anything else ends in {@link NotJson}. Not thread-safe.
  */
 final class Tokens implements AutoCloseable {
 

@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Without it, an unknown name is refused in a request, and is null in a response, or left out of
- * a list, a set or a map there.
+ * a list, a set or a map there. Protobuf sends numbers instead of names, and a message with an
+ * unknown number is refused either way.
  */
 @Documented
 @Target(ElementType.FIELD)

@@ -37,7 +37,7 @@ final class WireReader extends JsonReader {
     private static final int MESSAGE_BYTES_MAX = 1 << 26;
 
     /** The longest key of a map in characters; the limit of JSON is larger. */
-    private static final int KEY_BYTES_MAX = 1 << 12;
+    private static final int KEY_CHARS_MAX = 1 << 12;
 
     private static final int KEY_TAG = 1 << 3 | ProtobufWire.LENGTH;
 
@@ -351,7 +351,7 @@ final class WireReader extends JsonReader {
 
     private String key() {
         var key = in.text();
-        if (key.length() > KEY_BYTES_MAX) {
+        if (key.length() > KEY_CHARS_MAX) {
             throw new FallbackToJson();
         }
         return key;
