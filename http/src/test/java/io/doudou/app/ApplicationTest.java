@@ -1,13 +1,12 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.doudou.call.CallScope;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
@@ -19,12 +18,14 @@ import io.doudou.http.ClientOptions;
 import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
+import io.doudou.http.Opened;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
+import io.doudou.http.StuckHandler;
 import io.doudou.http.client.RawNode;
 import io.doudou.http.client.RefusingPort;
 import io.doudou.selector.NodeFilter;
@@ -33,7 +34,7 @@ import io.doudou.service.Download;
 import io.doudou.service.Upload;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,45 +44,34 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A call must behave the same whether the service is in the same process or in another. */
 class ApplicationTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
+    @AutoClose private static final Opened OPENED = new Opened();
+    private static final Map<Place, Application> CALLERS = new EnumMap<>(Place.class);
     private static Application here;
-    private static Application elsewhere;
-    private static Application calling;
-    private static Backbone backbone;
-    private static Application apart;
-    private static Application carried;
 
     @BeforeAll
     static void start() {
-        here = Application.with(LocalSettings.of(Map.of())).serve(routes()).start();
-        elsewhere = Application.with(LocalSettings.of(Map.of("ECHOSVC", here.address())));
-        var procedures = here.address().replace("http://", "mucp://");
-        calling = Application.with(LocalSettings.of(Map.of("ECHOSVC", procedures)));
-        backbone = Backbone.inMemory();
-        apart = Application.with(LocalSettings.of(Map.of()), backbone).serve(routes()).start();
-        carried = Application.with(LocalSettings.of(Map.of()), backbone);
+        here = OPENED.add(Local.application(Map.of())).serve(routes()).start();
+        CALLERS.put(Place.HERE, here);
+        CALLERS.put(Place.ELSEWHERE, OPENED.add(caller(here.address())));
+        CALLERS.put(Place.CALLED, OPENED.add(caller(here.address().replace("http:", "mucp:"))));
+        var backbone = OPENED.add(Backbone.inMemory());
+        OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
+        CALLERS.put(
+                Place.CARRIED, OPENED.add(Application.with(Local.settings(Map.of()), backbone)));
     }
 
-    @AfterAll
-    static void stop() {
-        carried.close();
-        apart.close();
-        backbone.close();
-        calling.close();
-        elsewhere.close();
-        here.close();
+    private static Application caller(String nodes) {
+        return Local.application(Map.of("ECHOSVC", nodes));
     }
 
     /** Where the called service lives, and how it is called there. */
@@ -95,14 +85,7 @@ class ApplicationTest {
     }
 
     private static ServiceClient client(Place place) {
-        var caller =
-                switch (place) {
-                    case HERE -> here;
-                    case ELSEWHERE -> elsewhere;
-                    case CALLED -> calling;
-                    case CARRIED -> carried;
-                };
-        return caller.client("echosvc");
+        return CALLERS.get(place).client("echosvc");
     }
 
     private static Routes routes() {
@@ -111,7 +94,7 @@ class ApplicationTest {
                 .route(route("GetScope", "/scope", ApplicationTest::scope))
                 .route(route("GetFault", "/fault", ApplicationTest::fault))
                 .route(route("GetBroken", "/broken", ApplicationTest::broken))
-                .route(route("GetBlocked", "/blocked", ApplicationTest::blocked))
+                .route(route("GetBlocked", "/blocked", new StuckHandler()))
                 .route(
                         Route.of("Send", "POST", "/send", ApplicationTest::send)
                                 .consuming(MediaType.MULTIPART))
@@ -154,11 +137,6 @@ class ApplicationTest {
         throw new IllegalStateException("an internal secret");
     }
 
-    private static Response blocked(Request request) throws InterruptedException {
-        new CountDownLatch(1).await();
-        return Response.noContent();
-    }
-
     private static Response send(Request request) throws IOException {
         var input = Input.of(request);
         var remark = input.form("remark").required(Scalar.STRING);
@@ -189,7 +167,7 @@ class ApplicationTest {
 
     @Test
     void anAddressThatIsSetWinsOverTheServiceInTheSameProcess() {
-        var settings = LocalSettings.of(Map.of("ECHOSVC", here.address()));
+        var settings = Local.settings(Map.of("ECHOSVC", here.address()));
         try (var both = Application.with(settings).serve(routes()).start()) {
             assertThat(both.client("echosvc").json(getEcho("x"), TEXT))
                     .isEqualTo("x from 127.0.0.1");
@@ -281,9 +259,9 @@ class ApplicationTest {
     @Test
     void anApplicationOnABackboneOpensNoPortAndIsGoneWhenItStops() {
         try (var shared = Backbone.inMemory();
-                var caller = Application.with(LocalSettings.of(Map.of()), shared)) {
+                var caller = Application.with(Local.settings(Map.of()), shared)) {
             try (var service =
-                    Application.with(LocalSettings.of(Map.of()), shared).serve(routes()).start()) {
+                    Application.with(Local.settings(Map.of()), shared).serve(routes()).start()) {
                 assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).startsWith("x");
                 assertThat(service.address()).endsWith(":0");
             }
@@ -304,25 +282,17 @@ class ApplicationTest {
     @Test
     @DisplayName("spec 20.15: a cancelled request is a 400 in the manner of go-doudou")
     void aCancelledRequestIs400InTheMannerOfGoDoudou() {
-        var settings = LocalSettings.of(Map.of("GDD_HTTP_CANCELLED_STATUS", "400"));
-        try (var compatible =
-                Application.with(settings)
-                        .serve(
-                                Routes.of("cancelling", ApplicationTest.class)
-                                        .route(
-                                                Route.of(
-                                                        "GetIt",
-                                                        "GET",
-                                                        "/it",
-                                                        request -> {
-                                                            throw new Cancelled("no");
-                                                        })))
-                        .start()) {
-            assertThatThrownBy(
-                            () ->
-                                    compatible
-                                            .client("cancelling")
-                                            .none(Call.of("GetIt", "GET", "/it")))
+        var settings = Local.settings(Map.of("GDD_HTTP_CANCELLED_STATUS", "400"));
+        Handler cancelling =
+                request -> {
+                    throw new Cancelled("no");
+                };
+        var routes =
+                Routes.of("cancelling", ApplicationTest.class)
+                        .route(Route.of("GetIt", "GET", "/it", cancelling));
+        try (var compatible = Application.with(settings).serve(routes).start()) {
+            var client = compatible.client("cancelling");
+            assertThatThrownBy(() -> client.none(Call.of("GetIt", "GET", "/it")))
                     .isInstanceOfSatisfying(
                             Fault.class, fault -> assertThat(fault.status()).isEqualTo(400));
         }
@@ -348,12 +318,7 @@ class ApplicationTest {
     @Test
     void callsGoToTheNodeThatLives() throws IOException {
         try (var gone = new RefusingPort();
-                var caller =
-                        Application.with(
-                                LocalSettings.of(
-                                        Map.of(
-                                                "ECHOSVC",
-                                                gone.address() + "," + here.address())))) {
+                var caller = caller(gone.address() + "," + here.address())) {
             for (int i = 0; i < 10; i++) {
                 assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).startsWith("x");
             }
@@ -363,8 +328,7 @@ class ApplicationTest {
     @Test
     void everyFailedAttemptIsKept() throws IOException {
         try (var gone = new RefusingPort();
-                var caller =
-                        Application.with(LocalSettings.of(Map.of("ECHOSVC", gone.address())))) {
+                var caller = caller(gone.address())) {
             var failure = catchThrowable(() -> caller.client("echosvc").json(getEcho("x"), TEXT));
             assertThat(failure).isInstanceOf(Unreachable.class);
             assertThat(failure.getSuppressed()).hasSize(2).hasOnlyElementsOfType(Unreachable.class);
@@ -380,8 +344,7 @@ class ApplicationTest {
                                     line.request();
                                     asked.incrementAndGet();
                                 });
-                var caller =
-                        Application.with(LocalSettings.of(Map.of("ECHOSVC", node.address())))) {
+                var caller = caller(node.address())) {
             var client = caller.client("echosvc");
             assertThatThrownBy(() -> client.none(Call.of("Pay", "POST", "/pay")))
                     .isInstanceOf(Unknown.class);
@@ -405,8 +368,7 @@ class ApplicationTest {
                                                         : RawNode.ok("\"done\""));
                                     }
                                 });
-                var caller =
-                        Application.with(LocalSettings.of(Map.of("ECHOSVC", node.address())))) {
+                var caller = caller(node.address())) {
             assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).isEqualTo("done");
             assertThat(asked.get()).isEqualTo(2);
         }
@@ -418,8 +380,7 @@ class ApplicationTest {
                                     asked.incrementAndGet();
                                     line.say("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n\"ha");
                                 });
-                var caller =
-                        Application.with(LocalSettings.of(Map.of("ECHOSVC", node.address())))) {
+                var caller = caller(node.address())) {
             assertThatThrownBy(() -> caller.client("echosvc").json(getEcho("x"), TEXT))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("in the middle of the response, after 3 bytes");
@@ -429,7 +390,7 @@ class ApplicationTest {
 
     @Test
     void closingTwiceIsHarmlessAndStartingTwiceIsNot() {
-        var application = Application.with(LocalSettings.of(Map.of())).serve(routes()).start();
+        var application = Local.application(Map.of()).serve(routes()).start();
         assertThatThrownBy(application::start).isInstanceOf(IllegalStateException.class);
         application.close();
         application.close();
@@ -443,7 +404,7 @@ class ApplicationTest {
         }
         var said = new ConcurrentLinkedQueue<String>();
         var settings =
-                LocalSettings.of(Map.of("ECHOSVC", gone + "," + here.address()))
+                Local.settings(Map.of("ECHOSVC", gone + "," + here.address()))
                         .with(ClientOptions.SELECTOR, ClientOptions.Strategy.ROUND_ROBIN);
         try (var caller = Application.with(settings)) {
             caller.callFilter(
@@ -472,7 +433,7 @@ class ApplicationTest {
 
     @Test
     void aCallFilterThatForgetsTheAttemptIsAMistakeOfTheProgram() {
-        try (var caller = Application.with(LocalSettings.of(Map.of("ECHOSVC", here.address())))) {
+        try (var caller = caller(here.address())) {
             caller.callFilter((attempt, next) -> {});
             assertThatThrownBy(() -> caller.client("echosvc").json(getEcho("x"), TEXT))
                     .isInstanceOf(IllegalStateException.class)

@@ -1,25 +1,25 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.http.StuckHandler;
 import io.doudou.http.client.RawNode;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -34,36 +34,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** The bytes of go-micro's calls over HTTP, as its programs send them. */
 class CallsByGoMicroTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
-    private static Application service;
-    private static HttpClient client;
+    @AutoClose private static Application service;
+    @AutoClose private static HttpClient client;
 
     @BeforeAll
     static void start() {
-        service = Application.with(LocalSettings.of(Map.of())).serve(routes()).start();
+        service = Local.application(Map.of()).serve(routes()).start();
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    }
-
-    @AfterAll
-    static void stop() {
-        client.close();
-        service.close();
     }
 
     private static Routes routes() {
         return Routes.of("greeter", CallsByGoMicroTest.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", CallsByGoMicroTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
+                .route(Procedures.unary("Greeter.Hello", CallsByGoMicroTest::hello))
                 .route(
                         Route.of("Sum", "GET", "/sum/{name}", CallsByGoMicroTest::sum)
                                 .procedure("Greeter.GetSum", Passing.NAMED))
@@ -80,14 +67,8 @@ class CallsByGoMicroTest {
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var names = input.body("names", JsonCodec.of(CallsByGoMicroTest::names, (out, x) -> {}));
-        input.throwIfInvalid();
+        var names = Procedures.body(request, "names", JsonCodec.TEXTS);
         return Response.json(TEXT, "Hello " + names.get("name"));
-    }
-
-    private static Map<String, String> names(JsonReader in) {
-        return in.map(JsonReader::string);
     }
 
     private static Response sum(Request request) {
@@ -135,7 +116,7 @@ class CallsByGoMicroTest {
 
     @Test
     void behindATrustedProxyACallHasItsParameters() throws Exception {
-        var settings = LocalSettings.of(Map.of("GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1"));
+        var settings = Local.settings(Map.of("GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1"));
         try (var behind = Application.with(settings).serve(routes()).start()) {
             var answer =
                     post(
@@ -159,7 +140,7 @@ class CallsByGoMicroTest {
                 Routes.of("twice", CallsByGoMicroTest.class)
                         .route(route.procedure("Greeter.Hello", Passing.BODY))
                         .route(again.procedure("Greeter.Hello", Passing.BODY));
-        try (var app = Application.with(LocalSettings.of(Map.of())).serve(routes)) {
+        try (var app = Local.application(Map.of()).serve(routes)) {
             assertThatThrownBy(app::start)
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("two routes handle the procedure Greeter.Hello");
@@ -194,15 +175,9 @@ class CallsByGoMicroTest {
     @Test
     void theOlderHeaderNamesAndTheMethodAloneAreUnderstood() throws Exception {
         var json = "{\"name\":\"a\"}";
-        assertThat(
-                        post(
-                                        json,
-                                        "Content-Type",
-                                        "application/json",
-                                        "X-Micro-Method",
-                                        "Greeter.Hello")
-                                .body())
-                .isEqualTo("\"Hello a\"");
+        var answer =
+                post(json, "Content-Type", "application/json", "X-Micro-Method", "Greeter.Hello");
+        assertThat(answer.body()).isEqualTo("\"Hello a\"");
     }
 
     /** go-micro's handlers forward the headers they received, including the stream header. */
@@ -259,12 +234,12 @@ class CallsByGoMicroTest {
     @Test
     void aCallThatTakesTooLongOrIsTooLargeIsAnErrorOfGoMicro() throws Exception {
         var settings =
-                LocalSettings.of(
+                Local.settings(
                         Map.of(
                                 "GDD_HTTP_REQUEST_TIMEOUT", "100ms",
                                 "GDD_HTTP_BODY_BYTES_MAX", "1000"));
         var waiting =
-                Route.of("Wait", "POST", "/wait", CallsByGoMicroTest::waitForEver)
+                Route.of("Wait", "POST", "/wait", new StuckHandler())
                         .procedure("Greeter.Wait", Passing.BODY);
         var routes = Routes.of("greeter", CallsByGoMicroTest.class).route(waiting);
         try (var slow = Application.with(settings).serve(routes).start()) {
@@ -281,11 +256,6 @@ class CallsByGoMicroTest {
             assertThat(late.headers().firstValue("X-Request-ID")).isPresent();
             assertThat(error(post(slow, " ".repeat(1001), fields))).contains("\"code\":413");
         }
-    }
-
-    private static Response waitForEver(Request request) throws InterruptedException {
-        new CountDownLatch(1).await();
-        return Response.noContent();
     }
 
     @Test
@@ -354,26 +324,14 @@ class CallsByGoMicroTest {
 
     @Test
     void aCallerSendsWhatGoMicroExpectsAndReadsWhatItAnswers() throws Exception {
-        var heads = new LinkedBlockingQueue<String>();
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    for (var head = line.request();
-                                            head != null;
-                                            head = line.request()) {
-                                        heads.add(String.join("\r\n", head.head()) + "\r\n");
-                                        line.say(
-                                                "HTTP/1.1 200 OK\r\nMicro-Error: {\"id\":\"g\","
-                                                        + "\"code\":404,\"detail\":\"ü\"}"
-                                                        + "\r\nContent-Length: 0\r\n\r\n");
-                                    }
-                                });
+        var heard = new LinkedBlockingQueue<RawNode.Heard>();
+        var refusal =
+                "HTTP/1.1 200 OK\r\nMicro-Error: {\"id\":\"g\",\"code\":404,\"detail\":\"ü\"}"
+                        + "\r\nContent-Length: 0\r\n\r\n";
+        try (var node = RawNode.saying(refusal, heard::add);
                 var caller =
-                        Application.with(
-                                LocalSettings.of(
-                                        Map.of(
-                                                "GREETER",
-                                                node.address().replace("http:", "mucp:"))))) {
+                        Local.application(
+                                Map.of("GREETER", node.address().replace("http:", "mucp:")))) {
             var call =
                     Call.of("Sum", "GET", "/sum/{name}")
                             .procedure("Greeter.GetSum", Passing.NAMED)
@@ -381,7 +339,7 @@ class CallsByGoMicroTest {
                             .queryAll("numbers", Scalar.INT, List.of(1, 2));
             assertThatThrownBy(() -> caller.client("greeter").json(call, TEXT))
                     .isEqualTo(new Fault(404, "http.404", "ü").with("id", "g"));
-            assertThat(heads.take())
+            assertThat(String.join("\r\n", heard.take().head()) + "\r\n")
                     .startsWith("POST / HTTP/1.1\r\n")
                     .contains("Micro-Service: greeter\r\n")
                     .contains("Micro-Method: Greeter.GetSum\r\n")

@@ -45,7 +45,7 @@ class ChosenProtocolsTest {
 
     @Test
     void anUnknownProtocolFailsTheStart() {
-        var settings = LocalSettings.of(Map.of("GDD_PROTOCOLS", "grcp"));
+        var settings = Local.settings(Map.of("GDD_PROTOCOLS", "grcp"));
 
         assertThatThrownBy(() -> Application.with(settings))
                 .hasMessage(
@@ -55,8 +55,7 @@ class ChosenProtocolsTest {
 
     /** The protocols by which one method is reached. */
     private static String spoken(Map<String, String> settings) throws Exception {
-        try (var service =
-                Application.with(LocalSettings.of(settings)).serve(GrpcGreeter.routes()).start()) {
+        try (var service = Local.application(settings).serve(GrpcGreeter.routes()).start()) {
             var route = settings.getOrDefault("GDD_ROUTE_ROOT_PATH", "") + "/hello";
             var spoken = new StringJoiner(" ");
             if (post(service.address() + route, "Accept", "*/*") == 200) {

@@ -1,6 +1,7 @@
 package io.doudou.app;
 
 import static io.doudou.codec.JsonCodec.TEXTS;
+import static io.doudou.http.Codecs.INT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,17 +17,14 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.client.RawNode;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +45,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.stream.IntStream;
 
 /** Calls in other encodings than JSON, byte for byte. */
 @Timeout(60)
@@ -61,8 +60,6 @@ class EncodedCallsTest {
     private static final JsonCodec<byte[]> BYTES =
             JsonCodec.of(
                     in -> in.scalar(Scalar.BYTES), (out, value) -> out.scalar(Scalar.BYTES, value));
-    private static final JsonCodec<Integer> NUMBER =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
 
     private static final ServiceShapes SHAPES =
             ServiceShapes.of("greeter")
@@ -84,55 +81,28 @@ class EncodedCallsTest {
                     .procedure("Greeter.List", "Int", "Ints")
                     .build();
 
-    private static Application service;
-    private static HttpClient client;
+    @AutoClose private static Application service;
+    @AutoClose private static HttpClient client;
 
     @BeforeAll
     static void start() {
-        service = Application.with(LocalSettings.of(Map.of())).serve(routes()).start();
+        service = Local.application(Map.of()).serve(routes()).start();
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    }
-
-    @AfterAll
-    static void stop() {
-        client.close();
-        service.close();
     }
 
     private static Routes routes() {
         return Routes.of("greeter", EncodedCallsTest.class)
                 .shaped(() -> SHAPES)
-                .route(
-                        Route.of("Hello", "POST", "/hello", EncodedCallsTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
-                .route(
-                        Route.of("Turn", "POST", "/turn", EncodedCallsTest::turn)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Turn", Passing.BODY))
-                .route(
-                        Route.of("Count", "POST", "/count", EncodedCallsTest::count)
-                                .consuming(MediaType.JSON)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Count", Passing.BODY))
-                .route(
-                        Route.of("Sum", "POST", "/sum", EncodedCallsTest::sum)
-                                .consuming(MediaType.ITEMS)
-                                .procedure("Greeter.Sum", Passing.BODY))
-                .route(
-                        Route.of("Secret", "POST", "/secret", EncodedCallsTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Secret", Passing.BODY))
-                .route(
-                        Route.of("Secrets", "POST", "/secrets", EncodedCallsTest::sum)
-                                .consuming(MediaType.ITEMS)
-                                .procedure("Greeter.Secrets", Passing.BODY));
+                .route(Procedures.unary("Greeter.Hello", EncodedCallsTest::hello))
+                .route(Procedures.unary("Greeter.Turn", EncodedCallsTest::turn))
+                .route(Procedures.serverStream("Greeter.Count", EncodedCallsTest::count))
+                .route(Procedures.clientStream("Greeter.Sum", EncodedCallsTest::sum))
+                .route(Procedures.unary("Greeter.Secret", EncodedCallsTest::hello))
+                .route(Procedures.clientStream("Greeter.Secrets", EncodedCallsTest::sum));
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         var name = body.getOrDefault("name", "");
         if (name.equals("nobody")) {
             throw new Fault(404, "greeter.unknown", "boom");
@@ -141,28 +111,22 @@ class EncodedCallsTest {
     }
 
     private static Response turn(Request request) {
-        var input = Input.of(request);
-        var body = input.body("bytes", BYTES);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "bytes", BYTES);
         return Response.json(BYTES, new StringBuilder(text(body)).reverse().toString().getBytes());
     }
 
     private static Response count(Request request) {
-        var input = Input.of(request);
-        var to = input.body("to", NUMBER);
-        input.throwIfInvalid();
+        var to = Procedures.body(request, "to", INT);
         return Response.items(
-                request,
-                NUMBER,
-                Source.of(java.util.stream.IntStream.rangeClosed(1, to).boxed().toList()));
+                request, INT, Source.of(IntStream.rangeClosed(1, to).boxed().toList()));
     }
 
     private static Response sum(Request request) {
         var sum = 0;
-        for (var number : Input.of(request).items("numbers", NUMBER)) {
+        for (var number : Input.of(request).items("numbers", INT)) {
             sum += number;
         }
-        return Response.json(NUMBER, sum);
+        return Response.json(INT, sum);
     }
 
     private static String text(byte[] bytes) {
@@ -395,13 +359,11 @@ class EncodedCallsTest {
 
     private static Application caller(String node, String codec) {
         var address = node.replace("http:", "mucp:");
-        return Application.with(
-                LocalSettings.of(Map.of("GREETER", address, "GDD_RPC_CODEC", codec)));
+        return Local.application(Map.of("GREETER", address, "GDD_RPC_CODEC", codec));
     }
 
     private static Call hello(String name) {
-        return Call.of("Hello", "POST", "/hello")
-                .procedure("Greeter.Hello", Passing.BODY, () -> SHAPES)
+        return Procedures.call("Greeter.Hello", SHAPES)
                 .body("request", TEXTS, Map.of("name", name));
     }
 
@@ -434,11 +396,8 @@ class EncodedCallsTest {
                         (out, value) -> {
                             throw new IllegalStateException(value);
                         });
-        var call =
-                Call.of("Hello", "POST", "/hello")
-                        .procedure("Greeter.Hello", Passing.BODY, () -> SHAPES)
-                        .body("request", broken, "no form");
-        try (var caller = Application.with(LocalSettings.of(settings))) {
+        var call = Procedures.call("Greeter.Hello", SHAPES).body("request", broken, "no form");
+        try (var caller = Local.application(settings)) {
             assertThatThrownBy(() -> clientIn(caller).json(call, TEXTS))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("no form");
@@ -449,30 +408,24 @@ class EncodedCallsTest {
     @ParameterizedTest
     @ValueSource(strings = {"json", "protobuf", "msgpack"})
     void streamsHaveTheEncodingOfTheSettingsToo(String codec) {
-        var counting =
-                Call.of("Count", "POST", "/count")
-                        .procedure("Greeter.Count", Passing.BODY, () -> SHAPES)
-                        .body("to", NUMBER, 300);
+        var counting = Procedures.call("Greeter.Count", SHAPES).body("to", INT, 300);
         var summing =
-                Call.of("Sum", "POST", "/sum")
-                        .procedure("Greeter.Sum", Passing.BODY, () -> SHAPES)
-                        .items("numbers", NUMBER, Source.of(List.of(0, 10, 13, 300)));
+                Procedures.call("Greeter.Sum", SHAPES)
+                        .items("numbers", INT, Source.of(List.of(0, 10, 13, 300)));
         try (var caller = caller(codec);
-                var numbers = clientIn(caller).items(counting, NUMBER)) {
+                var numbers = clientIn(caller).items(counting, INT)) {
             for (int i = 1; i <= 300; i++) {
                 assertThat(numbers.next()).isEqualTo(i);
             }
             assertThat(numbers.next()).isNull();
-            assertThat(clientIn(caller).json(summing, NUMBER)).isEqualTo(323);
+            assertThat(clientIn(caller).json(summing, INT)).isEqualTo(323);
         }
     }
 
     @Test
     void rawBytesGoBothWays() {
         var turning =
-                Call.of("Turn", "POST", "/turn")
-                        .procedure("Greeter.Turn", Passing.BODY, () -> SHAPES)
-                        .body("bytes", BYTES, new byte[] {'x', 'y'});
+                Procedures.call("Greeter.Turn", SHAPES).body("bytes", BYTES, new byte[] {'x', 'y'});
         try (var caller = caller("bytes")) {
             assertThat(clientIn(caller).json(turning, BYTES)).isEqualTo(new byte[] {'y', 'x'});
         }
@@ -509,10 +462,7 @@ class EncodedCallsTest {
     void aListInMessagePackIsNotTakenForAnEnvelope() throws Exception {
         var list = hex("940107c005");
         JsonCodec<Object> any = JsonCodec.of(JsonReader::any, JsonWriter::any);
-        var listing =
-                Call.of("List", "POST", "/list")
-                        .procedure("Greeter.List", Passing.BODY, () -> SHAPES)
-                        .body("to", NUMBER, 4);
+        var listing = Procedures.call("Greeter.List", SHAPES).body("to", INT, 4);
         try (var node =
                         new RawNode(
                                 line -> {
@@ -544,12 +494,7 @@ class EncodedCallsTest {
                         + text.length()
                         + "\r\n\r\n"
                         + text;
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    line.request();
-                                    line.say(answer);
-                                });
+        try (var node = RawNode.sayingOnce(answer);
                 var caller = caller(node.address(), "msgpack")) {
             assertThatThrownBy(() -> clientIn(caller).json(hello("John"), TEXTS))
                     .isInstanceOf(Malformed.class)

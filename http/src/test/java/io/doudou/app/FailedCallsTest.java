@@ -27,7 +27,7 @@ class FailedCallsTest {
     void theLogSaysWhichNodeWasNotReachedForARequest() throws Exception {
         try (var stock = new RefusingPort();
                 var log = new LogLines(FaultResponses.class);
-                var application = Application.with(LocalSettings.of(settings(stock)));
+                var application = Local.application(settings(stock));
                 var caller = HttpClient.newHttpClient()) {
             var client = application.client("stocksvc");
             var route =

@@ -1,14 +1,14 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -38,8 +38,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(60)
 class ForwardProxyTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
     private static final String OUTSIDE = "outside.example";
     private static final int CALLS = 50;
 
@@ -50,21 +48,13 @@ class ForwardProxyTest {
 
     /** A proxy that responds itself instead of forwarding. */
     private RawNode answering() throws IOException {
-        return new RawNode(
-                connection -> {
-                    for (var next = connection.request();
-                            next != null;
-                            next = connection.request()) {
-                        heard.add(next);
-                        connection.say(RawNode.ok("\"by proxy\""));
-                    }
-                });
+        return RawNode.saying(RawNode.ok("\"by proxy\""), heard::add);
     }
 
     private static Application caller(String address, Map<String, String> more) {
         var settings = new HashMap<>(more);
         settings.put("OUTSIDESVC", address);
-        return Application.with(LocalSettings.of(settings));
+        return Local.application(settings);
     }
 
     private static String name(Application caller) {
@@ -93,12 +83,7 @@ class ForwardProxyTest {
 
     @Test
     void noPlainCallIsLostWhenTheProxyClosesAfterEachResponseWithoutSayingSo() throws Exception {
-        try (var proxy =
-                        new RawNode(
-                                connection -> {
-                                    connection.request();
-                                    connection.say(RawNode.ok("\"by proxy\""));
-                                });
+        try (var proxy = RawNode.sayingOnce(RawNode.ok("\"by proxy\""));
                 var caller =
                         caller("http://" + OUTSIDE, Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
             var client = caller.client("outsidesvc");
@@ -143,21 +128,10 @@ class ForwardProxyTest {
     void aSecureCallPassesThroughTheProxyUnseen(@TempDir Path folder) throws Exception {
         var keys = NodeKeys.make(folder, "dns:" + OUTSIDE);
         var certificate = keys.certificate().toString();
-        var secure =
-                Map.of(
-                        "GDD_HTTP_TLS_CERTIFICATE",
-                        certificate,
-                        "GDD_HTTP_TLS_KEY",
-                        keys.key().toString());
-        var routes =
-                Routes.of("outsidesvc", ForwardProxyTest.class)
-                        .route(
-                                Route.of(
-                                        "GetName",
-                                        "GET",
-                                        "/name",
-                                        request -> Response.json(TEXT, "secret")));
-        try (var server = Application.with(LocalSettings.of(secure)).serve(routes).start();
+
+        var route = Route.of("GetName", "GET", "/name", request -> Response.json(TEXT, "secret"));
+        var routes = Routes.of("outsidesvc", ForwardProxyTest.class).route(route);
+        try (var server = Local.application(keys.serving()).serve(routes).start();
                 var proxy = tunnelling(URI.create(server.address()).getPort());
                 var caller =
                         caller(
@@ -195,21 +169,14 @@ class ForwardProxyTest {
     void aStreamInTheProtocolOfGoMicroPassesThroughTheProxy(String scheme) throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
-        var served =
-                scheme.equals("mucp")
-                        ? Map.<String, String>of()
-                        : Map.of(
-                                "GDD_HTTP_TLS_CERTIFICATE",
-                                certificate,
-                                "GDD_HTTP_TLS_KEY",
-                                keys.key().toString());
+        var served = scheme.equals("mucp") ? Map.<String, String>of() : keys.serving();
         var routes =
                 Routes.of("outsidesvc", ForwardProxyTest.class)
                         .route(
                                 Route.of("GetNames", "GET", "/names", ForwardProxyTest::names)
                                         .procedure("Names.All", Passing.NAMED)
                                         .producing(MediaType.ITEMS));
-        try (var server = Application.with(LocalSettings.of(served)).serve(routes).start();
+        try (var server = Local.application(served).serve(routes).start();
                 var proxy = tunnelling(URI.create(server.address()).getPort());
                 var caller = caller(scheme + "://" + CLOSED, throughAlways(proxy, certificate))) {
             var call = Call.of("GetNames", "GET", "/names").procedure("Names.All", Passing.NAMED);

@@ -3,7 +3,6 @@ package io.doudou.app;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.http.Call;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.Request;
@@ -11,10 +10,9 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.Zeros;
-import io.doudou.option.Settings;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.OutputStream;
 import java.util.Map;
 
 /** Sends a gibibyte each way over a socket, in a process whose memory is far smaller. */
@@ -28,8 +26,7 @@ final class GiantFile {
     private GiantFile() {}
 
     public static void main(String[] arguments) throws IOException {
-        var settings =
-                Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
+
         var routes =
                 Routes.of("giantsvc", GiantFile.class)
                         .route(
@@ -42,22 +39,16 @@ final class GiantFile {
                                                 "/giant",
                                                 request -> new Zeros(SIZE).download())
                                         .producing(MediaType.OCTETS));
-        try (var service = Application.with(settings).serve(routes).start();
-                var caller = Application.with(calling(service.address()))) {
+        try (var service = Local.application(Map.of()).serve(routes).start();
+                var caller = Local.application(Map.of("GIANTSVC", service.address()))) {
             var client = caller.client("giantsvc");
             var upload = Call.of("Send", "POST", "/send").file("file", new Zeros(SIZE));
             System.out.println("uploaded " + client.json(upload, COUNT));
             try (var giant = client.download(Call.of("GetGiant", "GET", "/giant"))) {
-                System.out.println(
-                        "downloaded "
-                                + giant.stream()
-                                        .transferTo(java.io.OutputStream.nullOutputStream()));
+                var count = giant.stream().transferTo(OutputStream.nullOutputStream());
+                System.out.println("downloaded " + count);
             }
         }
-    }
-
-    private static Settings calling(String address) {
-        return Settings.load(new String[0], Map.of("GIANTSVC", address), Path.of("no-such-folder"));
     }
 
     private static Response count(Request request) throws IOException {

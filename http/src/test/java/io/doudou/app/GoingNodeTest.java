@@ -1,28 +1,25 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
 import io.doudou.fault.Unknown;
 import io.doudou.http.Call;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.client.RawNode;
 import io.doudou.http.server.RawHttp2;
 import io.doudou.http.server.RawHttp2.Frame;
-import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -39,11 +36,8 @@ class GoingNodeTest {
 
     private static final int INTERNAL_ERROR = 2;
     private static final int REFUSED_STREAM = 7;
-    private static final JsonCodec<Integer> INT =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
 
-    @TempDir private static Path folder;
-    private static NodeKeys keys;
+    private final NodeKeys keys = NodeKeys.local();
 
     private final Queue<Reaction> reactions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requests = new AtomicInteger();
@@ -59,11 +53,6 @@ class GoingNodeTest {
         GO_BEFORE,
         /** Sends GOAWAY, and completes the request. */
         GO_AFTER
-    }
-
-    @BeforeAll
-    static void makeKeys() throws Exception {
-        keys = NodeKeys.local();
     }
 
     @AfterEach
@@ -122,7 +111,7 @@ class GoingNodeTest {
                         keys.certificate().toString(),
                         "GDD_CLIENT_BACKOFF",
                         "1ms");
-        return Application.with(Settings.load(new String[0], settings, folder));
+        return Local.application(settings);
     }
 
     private RawNode node() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
 import io.doudou.fault.Unreachable;
+import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.Request;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.client.RawNode;
@@ -12,13 +14,11 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.selector.Selection;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.net.InetAddress;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,29 +28,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(60)
 class GrpcClientTest {
 
-    private final Deque<AutoCloseable> running = new ArrayDeque<>();
-
-    @AfterEach
-    void end() throws Exception {
-        while (!running.isEmpty()) {
-            running.pop().close();
-        }
-    }
-
-    private <T extends AutoCloseable> T running(T one) {
-        running.push(one);
-        return one;
-    }
+    @AutoClose private final Opened opened = new Opened();
 
     private Application serving(Map<String, String> settings) {
-        var application = Application.with(LocalSettings.of(settings));
-        return running(application).serve(GrpcGreeter.routes()).start();
+        return opened.add(Local.application(settings)).serve(GrpcGreeter.routes()).start();
     }
 
     private ServiceClient clientOf(String address, Map<String, String> more) {
         var settings = new HashMap<>(more);
         settings.put("GREETER", address);
-        return running(Application.with(LocalSettings.of(settings))).client("greeter");
+        return opened.add(Local.application(settings)).client("greeter");
     }
 
     private static String overGrpc(String address) {
@@ -79,12 +66,12 @@ class GrpcClientTest {
 
     @Test
     void aNodeWhoseMetadataSayGrpcIsCalledSo() {
-        var backbone = running(Backbone.inMemory());
+        var backbone = opened.add(Backbone.inMemory());
         var said = Map.of("protocol", "grpc", "transport", "grpc", "server", "grpc");
         var node = new Node("greeter-1", serving(Map.of()).address(), said);
         backbone.registry()
                 .register(new Service("greeter", "latest", Map.of(), List.of(), List.of(node)));
-        var caller = running(Application.with(LocalSettings.of(Map.of()), backbone));
+        var caller = opened.add(Application.with(Local.settings(Map.of()), backbone));
         assertThat(GrpcGreeter.hello(caller.client("greeter"), "John")).isEqualTo("John");
     }
 
@@ -93,7 +80,7 @@ class GrpcClientTest {
         var settings = Map.of("GDD_TRANSPORT", "grpc", "GDD_ROUTE_ROOT_PATH", "/api");
         var protocols = new LinkedBlockingQueue<Request.Protocol>();
         var application =
-                running(Application.with(LocalSettings.of(settings)))
+                opened.add(Local.application(settings))
                         .filter(
                                 (request, next) -> {
                                     protocols.add(request.protocol());
@@ -110,13 +97,8 @@ class GrpcClientTest {
     void aSecureNodeIsCalledInTheHttp2ThatItAgreesTo() throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
-        var served =
-                Map.of(
-                        "GDD_HTTP_TLS_CERTIFICATE",
-                        certificate,
-                        "GDD_HTTP_TLS_KEY",
-                        keys.key().toString());
-        var address = overGrpc(serving(served).address());
+
+        var address = overGrpc(serving(keys.serving()).address());
         assertThat(address).startsWith("grpcs://");
         var client = clientOf(address, Map.of("GDD_CLIENT_TRUST", certificate));
         assertThat(GrpcGreeter.hello(client, "John")).isEqualTo("John");
@@ -127,7 +109,7 @@ class GrpcClientTest {
         var keys = NodeKeys.local();
         var sockets = keys.context().getServerSocketFactory();
         var server = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        var node = running(new RawNode(server, line -> line.request()));
+        var node = opened.add(new RawNode(server, line -> line.request()));
         var trust = Map.of("GDD_CLIENT_TRUST", keys.certificate().toString());
         var client = clientOf(overGrpc(node.address()), trust);
         assertThatThrownBy(() -> GrpcGreeter.hello(client, "John"))

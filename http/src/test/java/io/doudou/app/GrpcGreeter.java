@@ -9,12 +9,8 @@ import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
 import io.doudou.http.Call;
-import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 
@@ -40,17 +36,12 @@ final class GrpcGreeter {
 
     static Routes routes() {
         return Routes.of("greeter", GrpcGreeter.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", GrpcGreeter::answer)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
+                .route(Procedures.unary("Greeter.Hello", GrpcGreeter::answer))
                 .shaped(() -> SHAPES);
     }
 
     private static Response answer(Request request) {
-        var input = Input.of(request);
-        var name = input.body("request", TEXTS).getOrDefault("name", "");
-        input.throwIfInvalid();
+        var name = Procedures.body(request, "request", TEXTS).getOrDefault("name", "");
         return switch (name) {
             case "nobody" -> throw REFUSAL;
             case "me" -> {
@@ -66,8 +57,7 @@ final class GrpcGreeter {
     }
 
     private static Call call(String name) {
-        return Call.of("Hello", "POST", "/hello")
-                .procedure("Greeter.Hello", Passing.BODY, () -> SHAPES)
+        return Procedures.call("Greeter.Hello", SHAPES)
                 .body("request", TEXTS, Map.of("name", name));
     }
 }

@@ -13,20 +13,18 @@ import io.doudou.fault.ErrorBody;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
 import io.doudou.http.ErrorForm;
-import io.doudou.http.Passing;
+import io.doudou.http.Opened;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,33 +63,21 @@ class GrpcServicesTest {
                     .procedure("ServerReflection.ServerReflectionInfo", "Question", "Answer")
                     .build();
 
-    private final Deque<AutoCloseable> running = new ArrayDeque<>();
-
-    @AfterEach
-    void end() throws Exception {
-        while (!running.isEmpty()) {
-            running.pop().close();
-        }
-    }
+    @AutoClose private final Opened opened = new Opened();
 
     private ServiceClient clientOf(String service, Map<String, String> settings) {
         return clientOf(service, settings, GrpcGreeter.routes());
     }
 
     private ServiceClient clientOf(String service, Map<String, String> settings, Routes routes) {
-        var server = Application.with(LocalSettings.of(settings));
-        running.push(server);
-        server.serve(routes).start();
+        var server = opened.add(Local.application(settings)).serve(routes).start();
         var key = service.toUpperCase(Locale.ROOT).replace('.', '_');
         var address = server.address().replaceFirst("http", "grpc");
-        var caller = Application.with(LocalSettings.of(Map.of(key, address)));
-        running.push(caller);
-        return caller.client(service);
+        return opened.add(Local.application(Map.of(key, address))).client(service);
     }
 
     private static Call health(String method, String service) {
-        return Call.of(method, "POST", "/" + method)
-                .procedure("Health." + method, Passing.BODY, () -> HEALTH)
+        return Procedures.call("Health." + method, HEALTH)
                 .body("request", TEXTS, Map.of("service", service));
     }
 
@@ -143,11 +129,7 @@ class GrpcServicesTest {
 
     private static List<String> answers(ServiceClient client, List<Map<String, String>> questions) {
         var call =
-                Call.of("Info", "POST", "/info")
-                        .procedure(
-                                "ServerReflection.ServerReflectionInfo",
-                                Passing.BODY,
-                                () -> REFLECTION)
+                Procedures.call("ServerReflection.ServerReflectionInfo", REFLECTION)
                         .items("questions", TEXTS, Source.of(questions));
         var all = new ArrayList<String>();
         try (var answers = client.items(call, TEXTS)) {

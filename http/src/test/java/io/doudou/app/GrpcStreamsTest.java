@@ -12,13 +12,9 @@ import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
-import io.doudou.http.Handler;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
@@ -64,9 +60,9 @@ class GrpcStreamsTest {
 
     @BeforeEach
     void start() {
-        service = Application.with(LocalSettings.of(Map.of())).serve(routes()).start();
+        service = Local.application(Map.of()).serve(routes()).start();
         var address = service.address().replaceFirst("http", "grpc");
-        caller = Application.with(LocalSettings.of(Map.of("TALKS", address)));
+        caller = Local.application(Map.of("TALKS", address));
         talks = caller.client("talks");
     }
 
@@ -78,39 +74,19 @@ class GrpcStreamsTest {
 
     private Routes routes() {
         return Routes.of("talks", GrpcStreamsTest.class)
-                .route(giving("Count", GrpcStreamsTest::count))
-                .route(giving("Flood", this::flood))
-                .route(taking("Join", GrpcStreamsTest::join))
-                .route(taking("Echo", this::echo).producing(MediaType.ITEMS))
+                .route(Procedures.serverStream("Talks.Count", GrpcStreamsTest::count))
+                .route(Procedures.serverStream("Talks.Flood", this::flood))
+                .route(Procedures.clientStream("Talks.Join", GrpcStreamsTest::join))
+                .route(Procedures.bidirectional("Talks.Echo", this::echo))
                 .shaped(() -> SHAPES);
-    }
-
-    private static Route giving(String name, Handler handler) {
-        return Route.of(name, "POST", "/" + name, handler)
-                .consuming(MediaType.JSON)
-                .producing(MediaType.ITEMS)
-                .procedure("Talks." + name, Passing.BODY);
-    }
-
-    private static Route taking(String name, Handler handler) {
-        return Route.of(name, "POST", "/" + name, handler)
-                .consuming(MediaType.ITEMS)
-                .procedure("Talks." + name, Passing.BODY);
     }
 
     private static Map<String, String> word(String text) {
         return Map.of("text", text);
     }
 
-    private static String text(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
-        return body.getOrDefault("text", "");
-    }
-
     private static Response count(Request request) {
-        var last = text(request);
+        var last = Procedures.body(request, "request", TEXTS).getOrDefault("text", "");
         if (last.equals("never")) {
             throw new Fault(404, "talks.never", "There is no such number.").with("said", last);
         }
@@ -172,8 +148,7 @@ class GrpcStreamsTest {
     }
 
     private static Call call(String name) {
-        return Call.of(name, "POST", "/" + name)
-                .procedure("Talks." + name, Passing.BODY, () -> SHAPES);
+        return Procedures.call("Talks." + name, SHAPES);
     }
 
     private static Call call(String name, String text) {

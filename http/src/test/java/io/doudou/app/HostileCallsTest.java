@@ -1,20 +1,17 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.http.server.UsedMemory;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -25,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -38,9 +34,6 @@ import java.util.Random;
 @Isolated("measures how much memory is used")
 class HostileCallsTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
     private static final long SEED = 20_261_122;
     private static final int MUTATIONS = 2_000;
     private static final long HEAP_BYTES_MORE_MAX = 16 << 20;
@@ -52,40 +45,26 @@ class HostileCallsTest {
                     "Micro-Endpoint: Greeter.Hello\r\nConnection: close\r\n",
                     "\"John\"");
 
-    private static Application service;
+    @AutoClose private static Application service;
 
     @BeforeAll
     static void start() {
         service =
                 Application.with(
-                                LocalSettings.of(Map.of("GDD_HTTP_HEADER_TIMEOUT", "2s"))
+                                Local.settings(Map.of("GDD_HTTP_HEADER_TIMEOUT", "2s"))
                                         .with(HttpOptions.BODY_BYTES_MAX, 100_000L))
                         .serve(routes())
                         .start();
     }
 
-    @AfterAll
-    static void stop() {
-        service.close();
-    }
-
     private static Routes routes() {
         return Routes.of("greeter", HostileCallsTest.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", HostileCallsTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
-                .route(
-                        Route.of("Chat", "POST", "/chat", HostileCallsTest::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Chat", Passing.BODY));
+                .route(Procedures.unary("Greeter.Hello", HostileCallsTest::hello))
+                .route(Procedures.bidirectional("Greeter.Chat", HostileCallsTest::chat));
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var name = input.body("name", TEXT);
-        input.throwIfInvalid();
+        var name = Procedures.body(request, "name", TEXT);
         return Response.json(TEXT, name);
     }
 
@@ -219,9 +198,9 @@ class HostileCallsTest {
                                 + call("application/json", stream + "Micro-Error: EOS\r\n", ""));
         var random = new Random(SEED);
         spoil(samples, random, MUTATIONS / 10);
-        var before = heap();
+        var before = UsedMemory.heap();
         spoil(samples, random, MUTATIONS);
-        assertThat(heap()).isLessThan(before + HEAP_BYTES_MORE_MAX);
+        assertThat(UsedMemory.heap()).isLessThan(before + HEAP_BYTES_MORE_MAX);
         assertThat(said(GOOD)).contains("\"John\"");
     }
 
@@ -248,11 +227,5 @@ class HostileCallsTest {
         } catch (IOException reset) {
             // The operating system resets a connection that is closed with unread bytes.
         }
-    }
-
-    private static long heap() {
-        var memory = ManagementFactory.getMemoryMXBean();
-        memory.gc();
-        return memory.getHeapMemoryUsage().getUsed();
     }
 }

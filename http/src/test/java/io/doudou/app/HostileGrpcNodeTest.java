@@ -3,8 +3,6 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.http.client.RawNode;
@@ -18,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Map;
@@ -47,7 +44,7 @@ class HostileGrpcNodeTest {
                         "GREETER", address,
                         "GDD_CLIENT_ANSWER_MAX", "1KiB",
                         "GDD_CLIENT_RETRIES", "0");
-        caller = Application.with(LocalSettings.of(settings));
+        caller = Local.application(settings);
     }
 
     @AfterEach
@@ -80,21 +77,10 @@ class HostileGrpcNodeTest {
         line.say(new Frame(RawHttp2.DATA, flags, stream, body).bytes());
         if (!isAll) {
             var end = RawHttp2.END_HEADERS | RawHttp2.END_STREAM;
-            line.say(new Frame(RawHttp2.HEADERS, end, stream, literals(reply.fields)).bytes());
+            line.say(
+                    new Frame(RawHttp2.HEADERS, end, stream, RawHttp2.literals(reply.fields))
+                            .bytes());
         }
-    }
-
-    /** Encodes headers as literals that are not indexed (RFC 7541, 6.2.2). */
-    private static byte[] literals(String... fields) {
-        var block = new ByteArrayOutputStream();
-        for (int i = 0; i < fields.length; i += 2) {
-            block.write(0);
-            for (var text : new String[] {fields[i], fields[i + 1]}) {
-                block.write(text.length());
-                block.writeBytes(text.getBytes(US_ASCII));
-            }
-        }
-        return block.toByteArray();
     }
 
     private String hello() {

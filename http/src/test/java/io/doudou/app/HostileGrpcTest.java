@@ -9,11 +9,8 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.server.RawHttp2;
 
@@ -54,7 +51,7 @@ class HostileGrpcTest {
 
     @BeforeEach
     void start() throws IOException {
-        var settings = LocalSettings.of(Map.of()).with(HttpOptions.BODY_BYTES_MAX, 1000L);
+        var settings = Local.settings(Map.of()).with(HttpOptions.BODY_BYTES_MAX, 1000L);
         service = Application.with(settings).serve(routes()).start();
         client = new RawHttp2(URI.create(service.address()).getPort());
     }
@@ -67,22 +64,13 @@ class HostileGrpcTest {
 
     private Routes routes() {
         return Routes.of("greeter", HostileGrpcTest.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", HostileGrpcTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
-                .route(
-                        Route.of("Chat", "POST", "/chat", this::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Chat", Passing.BODY))
+                .route(Procedures.unary("Greeter.Hello", HostileGrpcTest::hello))
+                .route(Procedures.bidirectional("Greeter.Chat", this::chat))
                 .shaped(() -> SHAPES);
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         return Response.json(TEXTS, body);
     }
 

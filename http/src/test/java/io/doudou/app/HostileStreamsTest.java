@@ -1,9 +1,9 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
@@ -25,27 +25,15 @@ import java.util.Map;
 @Timeout(60)
 class HostileStreamsTest {
 
-    private static final JsonCodec<Integer> NUMBER =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
-
     private static final String GOOD =
             "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n7";
 
     /** Reads all numbers from a node that sends a valid one, then these bytes, and closes. */
     private static void read(String said) throws IOException {
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    line.request();
-                                    line.say(GOOD + said);
-                                });
+        var call = Call.of("All", "GET", "/all").procedure("Numbers.All", Passing.NAMED);
+        try (var node = RawNode.sayingOnce(GOOD + said);
                 var caller = caller(node.address());
-                var numbers =
-                        caller.client("numbers")
-                                .items(
-                                        Call.of("All", "GET", "/all")
-                                                .procedure("Numbers.All", Passing.NAMED),
-                                        NUMBER)) {
+                var numbers = caller.client("numbers").items(call, INT)) {
             numbers.forEach(number -> {});
         }
     }
@@ -53,7 +41,7 @@ class HostileStreamsTest {
     private static Application caller(String address) {
         var environment = Map.of("NUMBERS", address.replace("http", "mucp"));
         return Application.with(
-                LocalSettings.of(environment).with(ClientOptions.ANSWER_MAX, 10_000L));
+                Local.settings(environment).with(ClientOptions.ANSWER_MAX, 10_000L));
     }
 
     @ParameterizedTest

@@ -21,8 +21,6 @@ import java.util.concurrent.TimeUnit;
 /** The client reports the right error code to a node that violates HTTP/2. */
 class Http2NodeErrorsTest {
 
-    private static final int WINDOW_UPDATE = 8;
-
     private final CompletableFuture<Frame> heard = new CompletableFuture<>();
 
     /** Sends an illegal WINDOW_UPDATE of 0 when a request is complete. */
@@ -33,7 +31,7 @@ class Http2NodeErrorsTest {
             var frame = Frame.read(line.in());
             if (frame.type() == RawHttp2.DATA && (frame.flags() & RawHttp2.END_STREAM) != 0) {
                 var stream = isOfStream ? frame.stream() : 0;
-                line.say(new Frame(WINDOW_UPDATE, 0, stream, new byte[4]).bytes());
+                line.say(new Frame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]).bytes());
             } else if (frame.type() == RawHttp2.RST_STREAM || frame.type() == RawHttp2.GOAWAY) {
                 heard.complete(frame);
             }
@@ -45,13 +43,12 @@ class Http2NodeErrorsTest {
     void theNodeGetsTheErrorCode(boolean isOfStream, int type, int codeAt) throws Exception {
         try (var node = new RawNode(line -> converse(line, isOfStream));
                 var caller =
-                        Application.with(
-                                LocalSettings.of(
-                                        Map.of(
-                                                "GREETER",
-                                                node.address().replace("http://", "grpc://"),
-                                                "GDD_CLIENT_RETRIES",
-                                                "0")))) {
+                        Local.application(
+                                Map.of(
+                                        "GREETER",
+                                        node.address().replace("http://", "grpc://"),
+                                        "GDD_CLIENT_RETRIES",
+                                        "0"))) {
             var client = caller.client("greeter");
             assertThatThrownBy(() -> GrpcGreeter.hello(client, "John")).isInstanceOf(Unknown.class);
             var frame = heard.get(10, TimeUnit.SECONDS);

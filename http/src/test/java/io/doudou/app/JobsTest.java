@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -160,6 +159,6 @@ class JobsTest {
     }
 
     private String next() throws InterruptedException {
-        return List.of(String.valueOf(done.poll(10, TimeUnit.SECONDS))).getFirst();
+        return done.poll(10, TimeUnit.SECONDS);
     }
 }

@@ -84,12 +84,12 @@ class LivePortTest {
     @Test
     void newerCodeAnswersOnTheSameConnectionOfHttp2() throws Exception {
         try (var connection = new RawHttp2(URI.create(address).getPort())) {
-            assertThat(ask(connection, 1).next(RawHttp2.DATA).text()).isEqualTo("one");
+            assertThat(connection.get(1, "/").next(RawHttp2.DATA).text()).isEqualTo("one");
             live.hold();
-            ask(connection, 3);
+            connection.get(3, "/");
             answering("two");
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("two");
-            assertThat(ask(connection, 5).next(RawHttp2.DATA).text()).isEqualTo("two");
+            assertThat(connection.get(5, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
         }
     }
 
@@ -104,17 +104,13 @@ class LivePortTest {
                     return RunningServer.text("slow");
                 });
         try (var connection = new RawHttp2(URI.create(address).getPort())) {
-            ask(connection, 1);
+            connection.get(1, "/");
             entered.await();
             answering("two");
-            assertThat(ask(connection, 3).next(RawHttp2.DATA).text()).isEqualTo("two");
+            assertThat(connection.get(3, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
             leave.countDown();
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("slow");
         }
-    }
-
-    private static RawHttp2 ask(RawHttp2 connection, int stream) throws Exception {
-        return connection.get(stream, "/");
     }
 
     @Test

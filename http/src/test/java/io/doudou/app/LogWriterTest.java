@@ -21,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -64,9 +63,7 @@ class LogWriterTest {
     @Test
     void aLineHasTimeLevelLoggerRequestIdAndMessage() {
         var writer = writer();
-        var scope =
-                new CallScope(
-                        "id-7", OptionalLong.empty(), Optional.empty(), Optional.empty(), Map.of());
+        var scope = CallScope.named("id-7");
         scope.call(
                 () -> {
                     writer.publish(event(Level.INFO, "it's user {0} on port {1}", "ann", 6060));
@@ -288,16 +285,19 @@ class LogWriterTest {
         }
     }
 
-    /** An output that blocks until it is opened. */
-    private final class Gate extends OutputStream {
-        private final CountDownLatch entered = new CountDownLatch(1);
-        private final CountDownLatch open = new CountDownLatch(1);
-        private final CountDownLatch drained = new CountDownLatch(1);
-
+    /** An output that takes whole arrays only, as the writer passes them. */
+    private abstract static class WholeWrites extends OutputStream {
         @Override
         public void write(int b) {
             throw new UnsupportedOperationException();
         }
+    }
+
+    /** An output that blocks until it is opened. */
+    private final class Gate extends WholeWrites {
+        private final CountDownLatch entered = new CountDownLatch(1);
+        private final CountDownLatch open = new CountDownLatch(1);
+        private final CountDownLatch drained = new CountDownLatch(1);
 
         @Override
         public void write(byte[] bytes) throws IOException {
@@ -318,11 +318,7 @@ class LogWriterTest {
     void afterAFullDiskTheLogGoesOnAtANewLineAndSaysHowManyAreMissing() {
         var isFull = new AtomicBoolean(true);
         var disk =
-                new OutputStream() {
-                    @Override
-                    public void write(int b) {
-                        throw new UnsupportedOperationException();
-                    }
+                new WholeWrites() {
 
                     @Override
                     public void write(byte[] bytes) throws IOException {
@@ -354,11 +350,7 @@ class LogWriterTest {
         var failures = new ArrayDeque<Error>(List.of(new OutOfMemoryError("once")));
         var writer =
                 writer(
-                        new OutputStream() {
-                            @Override
-                            public void write(int b) {
-                                throw new UnsupportedOperationException();
-                            }
+                        new WholeWrites() {
 
                             @Override
                             public void write(byte[] bytes) {

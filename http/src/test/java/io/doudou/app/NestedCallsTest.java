@@ -1,9 +1,10 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
@@ -16,9 +17,8 @@ import io.doudou.http.ServiceClient;
 import io.doudou.http.dispatch.FaultResponses;
 import io.doudou.selector.Selection;
 import io.doudou.testkit.LogLines;
-import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,18 +33,15 @@ import java.util.concurrent.Future;
 @Timeout(60)
 class NestedCallsTest {
 
-    private static final JsonCodec<Integer> INT =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
-
     private static final int CONNECTIONS = 5;
 
-    private Application application;
+    @AutoClose private Application application;
     private ServiceClient client;
 
     @BeforeEach
     void start() {
         var settings =
-                LocalSettings.of(
+                Local.settings(
                         Map.of(
                                 "GDD_CLIENT_CONNECTIONS",
                                 Integer.toString(CONNECTIONS),
@@ -56,11 +53,6 @@ class NestedCallsTest {
                 Routes.of("nestsvc", NestedCallsTest.class)
                         .route(Route.of("Nest", "POST", "/nest", this::nest)));
         application.start();
-    }
-
-    @AfterEach
-    void stop() {
-        application.close();
     }
 
     private Response nest(Request request) {
@@ -89,13 +81,7 @@ class NestedCallsTest {
             exhaust();
             log.await("503 upstream.unreachable because of nestsvc");
         }
-        int depth = attempt(2);
-        var end = Ticker.system().nanos() + Duration.ofSeconds(10).toNanos();
-        while (depth < 0 && end - Ticker.system().nanos() > 0) {
-            Ticker.system().sleep(Duration.ofMillis(50));
-            depth = attempt(2);
-        }
-        assertThat(depth).isEqualTo(2);
+        eventually(Duration.ofSeconds(10), () -> attempt(2) == 2);
     }
 
     private void exhaust() throws Exception {

@@ -1,10 +1,9 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.http.Call;
 import io.doudou.http.client.RawNode;
 
@@ -17,9 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Nodes that are added behind an address, as Kubernetes and balancers do. */
 @Timeout(60)
 class NewNodesTest {
-
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
 
     @Test
     void aNewNodeBehindTheSameAddressGetsCallsWhileTheOldOneStillAnswers() throws Exception {
@@ -49,8 +45,7 @@ class NewNodesTest {
     }
 
     private static Application caller(RawNode balancer) {
-        return Application.with(
-                LocalSettings.of(
-                        Map.of("PODSVC", balancer.address(), "GDD_CLIENT_CONNECTION_AGE", "1s")));
+        return Local.application(
+                Map.of("PODSVC", balancer.address(), "GDD_CLIENT_CONNECTION_AGE", "1s"));
     }
 }

@@ -1,15 +1,10 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
-import io.doudou.http.Call;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.client.RawNode;
 
@@ -33,9 +28,6 @@ class OneWriteTest {
 
     private static final int ROUNDS = 300;
     private static final int BYTES_MAX = 64 << 10;
-
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
 
     private static final String HELLO = "\"hello\"";
 
@@ -61,7 +53,7 @@ class OneWriteTest {
     void aRequestIsWrittenAtOnce(String protocol) throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var address = protocol + "://127.0.0.1:" + server.getLocalPort();
-            var settings = LocalSettings.of(Map.of("GREETER", address));
+            var settings = Local.settings(Map.of("GREETER", address));
             try (var application = Application.with(settings)) {
                 var caller = Thread.ofVirtual().start(() -> call(application));
                 try (var socket = server.accept()) {
@@ -80,21 +72,15 @@ class OneWriteTest {
     private static void call(Application application) {
         var client = application.client("greeter");
         for (int i = 0; i < ROUNDS; i++) {
-            var call =
-                    Call.of("Hello", "POST", "/hello")
-                            .procedure("Greeter.Hello", Passing.BODY)
-                            .body("text", TEXT, "hello");
+            var call = Procedures.call("Greeter.Hello").body("text", TEXT, "hello");
             client.json(call, TEXT);
         }
     }
 
     private static Application service() {
-        var hello =
-                Route.of("Hello", "POST", "/hello", request -> Response.json(TEXT, "hello"))
-                        .consuming(MediaType.JSON)
-                        .procedure("Greeter.Hello", Passing.BODY);
+        var hello = Procedures.unary("Greeter.Hello", request -> Response.json(TEXT, "hello"));
         var routes = Routes.of("greeter", OneWriteTest.class).route(hello);
-        return Application.with(LocalSettings.of(Map.of())).serve(routes).start();
+        return Local.application(Map.of()).serve(routes).start();
     }
 
     private static Socket connected(String address) throws IOException {

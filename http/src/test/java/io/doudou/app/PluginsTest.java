@@ -1,20 +1,14 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
-import io.doudou.http.Call;
-import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
@@ -32,9 +26,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Plugins are selected by name, and read the same settings as everything else. */
 class PluginsTest {
-
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
 
     private static Settings settings(String... pairs) {
         var environment = new HashMap<>(Map.of("GDD_HOST", "127.0.0.1", "GDD_PORT", "0"));
@@ -148,25 +139,17 @@ class PluginsTest {
 
     private static Routes echo(String carrier) {
         return Routes.of("echosvc", PluginsTest.class)
-                .route(
-                        Route.of("Say", "POST", "/say", request -> say(request, carrier))
-                                .consuming(MediaType.JSON)
-                                .procedure("Echo.Say", Passing.BODY));
+                .route(Procedures.unary("Echo.Say", request -> say(request, carrier)));
     }
 
     /** A call over a transport other than HTTP has no remote address. */
     private static Response say(Request request, String carrier) {
-        var input = Input.of(request);
-        var text = input.body("text", TEXT);
-        input.throwIfInvalid();
+        var text = Procedures.body(request, "text", TEXT);
         return Response.json(TEXT, text + " over " + carrier);
     }
 
     private static String said(Application app) {
-        var call =
-                Call.of("Say", "POST", "/say")
-                        .procedure("Echo.Say", Passing.BODY)
-                        .body("text", TEXT, "echo");
+        var call = Procedures.call("Echo.Say").body("text", TEXT, "echo");
         return app.client("echosvc", Selection.ANY).json(call, TEXT);
     }
 }

@@ -4,21 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.process.ExitGuard;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** A program exits on a signal or a fatal failure, even if threads hang or have died. */
 @Timeout(120)
@@ -28,19 +22,11 @@ class ProgramEndTest {
     private static final String HANGS = HangingProgram.class.getSimpleName() + ".hang(";
 
     @TempDir private Path folder;
-    private StartedPrograms programs = new StartedPrograms(Path.of(""));
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    @AutoClose private StartedPrograms programs;
 
     @BeforeEach
     void prepare() {
         programs = new StartedPrograms(folder);
-    }
-
-    @AfterEach
-    void endPrograms() {
-        programs.close();
-        http.close();
     }
 
     private Process start(String what) throws IOException {
@@ -55,11 +41,6 @@ class ProgramEndTest {
     /** Sends SIGTERM, and leaves the output open, which {@link Process#destroy} does not. */
     private static void stop(Process process) {
         process.toHandle().destroy();
-    }
-
-    private CompletableFuture<HttpResponse<String>> get(String url) {
-        return http.sendAsync(
-                HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
     }
 
     @Test
@@ -79,7 +60,7 @@ class ProgramEndTest {
     @Test
     void sigtermEndsAProgramWithAHandlerInAnEndlessLoop() throws Exception {
         var program = start("nothing");
-        get(StartedPrograms.address(program) + "/spin");
+        programs.get(StartedPrograms.address(program) + "/spin");
         StartedPrograms.line(program, "spinning");
         stop(program);
         StartedPrograms.line(program, "requests still ran after 200 ms");
@@ -90,8 +71,8 @@ class ProgramEndTest {
     void anUnreadOutputBlocksNeitherRequestsNorShutdown() throws Exception {
         var program = start("nothing");
         var address = StartedPrograms.address(program);
-        assertThat(get(address + "/log").get().statusCode()).isEqualTo(204);
-        assertThat(get(address + "/log").get().statusCode()).isEqualTo(204);
+        assertThat(programs.get(address + "/log").get().statusCode()).isEqualTo(204);
+        assertThat(programs.get(address + "/log").get().statusCode()).isEqualTo(204);
         stop(program);
         assertThat(program.waitFor()).isZero();
     }
@@ -99,7 +80,7 @@ class ProgramEndTest {
     @Test
     void aProgramWithoutMemoryEndsByItselfAndSaysSo() throws Exception {
         var program = start("nothing");
-        get(StartedPrograms.address(program) + "/fill");
+        programs.get(StartedPrograms.address(program) + "/fill");
         assertThat(program.errorReader().readAllLines())
                 .contains("the program ends, because the JVM has no memory left");
         assertThat(program.waitFor()).isEqualTo(ExitGuard.STATUS_NO_MEMORY);
@@ -108,7 +89,7 @@ class ProgramEndTest {
     @Test
     void aProgramWhoseEventLoopHasEndedEndsAndSaysSo() throws Exception {
         var program = start("nothing");
-        get(StartedPrograms.address(program) + "/loop");
+        programs.get(StartedPrograms.address(program) + "/loop");
         StartedPrograms.line(program, "has ended, and the program ends with it");
         assertThat(program.waitFor()).isEqualTo(1);
     }

@@ -4,7 +4,7 @@ import static io.doudou.app.StartedPrograms.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,14 +17,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
 
 /** Tests a program from the outside: output, signals and exit status. */
@@ -32,33 +28,15 @@ import java.util.logging.Logger;
 class ProgramTest {
 
     @TempDir private Path folder;
-    private StartedPrograms programs = new StartedPrograms(Path.of(""));
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    @AutoClose private StartedPrograms programs;
 
     @BeforeEach
     void prepare() {
         programs = new StartedPrograms(folder);
     }
 
-    @AfterEach
-    void endPrograms() {
-        programs.close();
-        http.close();
-    }
-
     private Process start(Map<String, String> environment, String... arguments) throws IOException {
-        return start(ProgramUnderTest.class, environment, arguments);
-    }
-
-    private Process start(Class<?> program, Map<String, String> environment, String... arguments)
-            throws IOException {
-        return programs.start(program, environment, arguments);
-    }
-
-    private CompletableFuture<HttpResponse<String>> get(String url) {
-        return http.sendAsync(
-                HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
+        return programs.start(ProgramUnderTest.class, environment, arguments);
     }
 
     private static void awaitRefusal(String address) throws IOException {
@@ -109,8 +87,8 @@ class ProgramTest {
     void sigtermLetsARunningRequestFinishRefusesNewOnesAndEndsWithStatus0() throws Exception {
         var process = start(Map.of(), "--port", "0");
         var address = address(process);
-        var slow = get(address + "/slow");
-        get(address + "/entered").get();
+        var slow = programs.get(address + "/slow");
+        programs.get(address + "/entered").get();
         // Process.destroy() would close the input, too.
         process.toHandle().destroy();
         awaitRefusal(address);
@@ -132,21 +110,21 @@ class ProgramTest {
     void aSecondSignalEndsTheProgramAtOnce() throws Exception {
         var process = start(Map.of("GDD_GRACE_TIMEOUT", "10m"), "--port", "0");
         var address = address(process);
-        var stuck = get(address + "/stuck");
-        get(address + "/entered").get();
+        var stuck = programs.get(address + "/stuck");
+        programs.get(address + "/entered").get();
         process.destroy();
         awaitRefusal(address);
         signal(process, "TERM");
         assertThat(process.waitFor()).isEqualTo(128 + 15);
-        assertThat(stuck).failsWithin(java.time.Duration.ofSeconds(10));
+        assertThat(stuck).failsWithin(Duration.ofSeconds(10));
     }
 
     @Test
     void aRequestThatNeverEndsIsEndedAfterTheGraceTime() throws Exception {
         var process = start(Map.of("GDD_GRACE_TIMEOUT", "200ms"), "--port", "0");
         var address = address(process);
-        get(address + "/stuck");
-        get(address + "/entered").get();
+        programs.get(address + "/stuck");
+        programs.get(address + "/entered").get();
         process.destroy();
         assertThat(process.waitFor()).isZero();
     }
@@ -213,7 +191,7 @@ class ProgramTest {
         assertThat(process.waitFor()).isEqualTo(1);
 
         var good = start(Map.of("SLOW_WORD", "never"), "--port", "0", "--slow-word", "finished");
-        var slow = get(address(good) + "/slow");
+        var slow = programs.get(address(good) + "/slow");
         good.getOutputStream().close();
         assertThat(slow.get().body()).isEqualTo("\"finished\"");
     }
@@ -255,9 +233,10 @@ class ProgramTest {
 
     @Test
     void databaseLibrariesLogOnlyProblems() throws Exception {
-        var usual = start(Talkative.class, Map.of(), "--port", "0");
+        var usual = programs.start(Talkative.class, Map.of(), "--port", "0");
         assertThat(usual.inputReader().readLine()).contains("no connection left");
-        var curious = start(Talkative.class, Map.of(), "--port", "0", "--log-level", "debug");
+        var curious =
+                programs.start(Talkative.class, Map.of(), "--port", "0", "--log-level", "debug");
         assertThat(curious.inputReader().lines().anyMatch(line -> line.contains("Starting...")))
                 .isTrue();
     }
@@ -287,7 +266,7 @@ class ProgramTest {
         var seen = new StringBuilder();
         var address = address(process.inputReader(), seen);
         assertThat(seen).contains("WARN").contains("GDD_HTTP_THREADS is loop").contains("--add-op");
-        assertThat(get(address + "/nowhere").get().statusCode()).isEqualTo(404);
+        assertThat(programs.get(address + "/nowhere").get().statusCode()).isEqualTo(404);
     }
 
     @Test
@@ -323,7 +302,7 @@ class ProgramTest {
 
     @Test
     void aGibibyteGoesBothWaysThroughAFewMegabytesOfMemory() throws Exception {
-        var process = start(GiantFile.class, Map.of());
+        var process = programs.start(GiantFile.class, Map.of());
         assertThat(process.inputReader().readAllLines())
                 .containsExactly("uploaded 1073741824", "downloaded 1073741824");
         assertThat(process.waitFor()).isZero();

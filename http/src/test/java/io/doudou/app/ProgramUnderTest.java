@@ -1,8 +1,7 @@
 package io.doudou.app;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
+import static io.doudou.http.Codecs.TEXT;
+
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -13,9 +12,6 @@ import java.util.concurrent.CountDownLatch;
 
 /** A small service for a process of its own. {@code /slow} responds when its input has ended. */
 final class ProgramUnderTest {
-
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
 
     private static final Option<String> WORD =
             Option.text("SLOW_WORD", "done")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -23,13 +24,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.Map;
 
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Certificate files are replaced while the program runs. */
 @Timeout(60)
@@ -43,26 +41,25 @@ class RenewedCertificateTest {
 
     @BeforeAll
     static void makeKeys() throws Exception {
-        old = NodeKeys.make(Files.createDirectory(folder.resolve("old")), "ip:127.0.0.1");
-        renewed = NodeKeys.make(Files.createDirectory(folder.resolve("new")), "ip:127.0.0.1");
+        old = NodeKeys.make(folder, "ip:127.0.0.1");
+        renewed = NodeKeys.make(folder, "ip:127.0.0.1");
     }
 
     @Test
     void newConnectionsGetACertificateThatWasReplacedOnDisk() throws Exception {
-        var used = Files.createDirectory(folder.resolve("used"));
-        copy(old.certificate(), used);
-        copy(old.key(), used);
+        var certificate = Files.copy(old.certificate(), folder.resolve("used.pem"));
+        var key = Files.copy(old.key(), folder.resolve("used.key"));
         try (var log = new LogLines(WATCHER);
-                var server = Application.with(settings(used, used)).start()) {
-            assertThat(shown(server)).isEqualTo(old.store().getCertificate("node"));
+                var server = Application.with(settings(certificate, key)).start()) {
+            assertThat(shown(server)).isEqualTo(old.shown());
 
-            copy(renewed.certificate(), used);
+            Files.copy(renewed.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
             log.await("the key is not that of the first certificate");
-            assertThat(shown(server)).isEqualTo(old.store().getCertificate("node"));
+            assertThat(shown(server)).isEqualTo(old.shown());
 
-            copy(renewed.key(), used);
+            Files.copy(renewed.key(), key, StandardCopyOption.REPLACE_EXISTING);
             log.await("was replaced");
-            assertThat(shown(server)).isEqualTo(renewed.store().getCertificate("node"));
+            assertThat(shown(server)).isEqualTo(renewed.shown());
         }
     }
 
@@ -70,24 +67,17 @@ class RenewedCertificateTest {
     void clientsTrustACertificateThatWasAddedToTheirFile() throws Exception {
         var trust = Files.copy(renewed.certificate(), folder.resolve("trust.pem"));
         var call = Call.of("GetNothing", "GET", "/nothing");
-        var routes =
-                Routes.of("secretsvc", RenewedCertificateTest.class)
-                        .route(
-                                Route.of(
-                                        "GetNothing",
-                                        "GET",
-                                        "/nothing",
-                                        r -> Response.noContent()));
-        var own = settings(old.certificate().getParent(), old.key().getParent());
+        var route = Route.of("GetNothing", "GET", "/nothing", r -> Response.noContent());
+        var routes = Routes.of("secretsvc", RenewedCertificateTest.class).route(route);
+        var own = settings(old.certificate(), old.key());
         try (var server = Application.with(own).serve(routes).start();
                 var caller =
-                        Application.with(
-                                LocalSettings.of(
-                                        Map.of(
-                                                "SECRETSVC",
-                                                server.address(),
-                                                "GDD_CLIENT_TRUST",
-                                                trust.toString())))) {
+                        Local.application(
+                                Map.of(
+                                        "SECRETSVC",
+                                        server.address(),
+                                        "GDD_CLIENT_TRUST",
+                                        trust.toString()))) {
             var client = caller.client("secretsvc");
             assertThatThrownBy(() -> client.none(call)).isInstanceOf(Unreachable.class);
             Files.copy(old.certificate(), trust, StandardCopyOption.REPLACE_EXISTING);
@@ -97,7 +87,7 @@ class RenewedCertificateTest {
 
     @Test
     void aKeyOfAnotherCertificateIsToldAtTheStart() {
-        var mixed = settings(old.certificate().getParent(), renewed.key().getParent());
+        var mixed = settings(old.certificate(), renewed.key());
         try (var server = Application.with(mixed)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(server::start)
@@ -107,42 +97,23 @@ class RenewedCertificateTest {
     }
 
     private static Settings settings(Path certificate, Path key) {
-        return LocalSettings.of(
+        return Local.settings(
                 Map.of(
                         "GDD_HTTP_TLS_CERTIFICATE",
-                        certificate.resolve("node.pem").toString(),
+                        certificate.toString(),
                         "GDD_HTTP_TLS_KEY",
-                        key.resolve("key.pem").toString(),
+                        key.toString(),
                         "GDD_HTTP_TLS_REFRESH",
                         "20ms"));
-    }
-
-    private static void copy(Path file, Path to) throws IOException {
-        Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** The certificate that a new connection gets. */
     private static Certificate shown(Application server)
             throws IOException, GeneralSecurityException {
         var address = URI.create(server.address());
-        try (var socket =
-                (SSLSocket)
-                        trusting()
-                                .getSocketFactory()
-                                .createSocket(address.getHost(), address.getPort())) {
+        var sockets = NodeKeys.trusting(old, renewed).getSocketFactory();
+        try (var socket = (SSLSocket) sockets.createSocket(address.getHost(), address.getPort())) {
             return socket.getSession().getPeerCertificates()[0];
         }
-    }
-
-    private static SSLContext trusting() throws IOException, GeneralSecurityException {
-        var both = KeyStore.getInstance("PKCS12");
-        both.load(null, null);
-        both.setCertificateEntry("old", old.store().getCertificate("node"));
-        both.setCertificateEntry("new", renewed.store().getCertificate("node"));
-        var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        managers.init(both);
-        var context = SSLContext.getInstance("TLS");
-        context.init(null, managers.getTrustManagers(), null);
-        return context;
     }
 }

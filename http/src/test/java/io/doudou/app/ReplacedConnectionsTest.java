@@ -3,20 +3,20 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.Call;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** No call is lost while a server keeps closing connections, although none may be retried. */
 @Timeout(60)
@@ -24,13 +24,6 @@ class ReplacedConnectionsTest {
 
     private static final int CALLERS = 8;
     private static final int CALLS = 60;
-
-    private static NodeKeys keys;
-
-    @BeforeAll
-    static void makeKeys() throws Exception {
-        keys = NodeKeys.local();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1", "HTTP/2"})
@@ -50,20 +43,16 @@ class ReplacedConnectionsTest {
         try (var server = Application.with(server(protocol)).serve(routes).start();
                 var caller = Application.with(caller(server.address()))) {
             var client = caller.client("paysvc");
-            var threads = new ArrayList<Thread>();
             var answered = new AtomicInteger();
-            for (int i = 0; i < CALLERS; i++) {
-                threads.add(
-                        Thread.ofVirtual()
-                                .start(
-                                        () -> {
-                                            for (int n = 0; n < CALLS; n++) {
-                                                client.none(payment());
-                                                answered.incrementAndGet();
-                                            }
-                                        }));
-            }
-            for (var thread : threads) {
+            Runnable paying =
+                    () -> {
+                        for (int n = 0; n < CALLS; n++) {
+                            client.none(payment());
+                            answered.incrementAndGet();
+                        }
+                    };
+            var threads = Stream.generate(() -> Thread.startVirtualThread(paying)).limit(CALLERS);
+            for (var thread : threads.toList()) {
                 thread.join();
             }
             assertThat(answered).hasValue(CALLERS * CALLS);
@@ -80,14 +69,17 @@ class ReplacedConnectionsTest {
         var settings = new HashMap<String, String>();
         settings.put("GDD_HTTP_CONNECTION_AGE", "5ms");
         if (protocol.equals("HTTP/2")) {
-            settings.put("GDD_HTTP_TLS_CERTIFICATE", keys.certificate().toString());
-            settings.put("GDD_HTTP_TLS_KEY", keys.key().toString());
+            settings.putAll(NodeKeys.local().serving());
         }
-        return LocalSettings.of(settings);
+        return Local.settings(settings);
     }
 
     private static Settings caller(String address) {
-        return LocalSettings.of(
-                Map.of("PAYSVC", address, "GDD_CLIENT_TRUST", keys.certificate().toString()));
+        return Local.settings(
+                Map.of(
+                        "PAYSVC",
+                        address,
+                        "GDD_CLIENT_TRUST",
+                        NodeKeys.local().certificate().toString()));
     }
 }

@@ -1,39 +1,41 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Unknown;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
-import io.doudou.option.Settings;
+import io.doudou.http.StuckHandler;
 import io.doudou.service.Download;
 import io.doudou.service.Upload;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /** Between two programs with TLS: HTTP/2, and one connection for all calls. */
@@ -41,14 +43,10 @@ class SecureCallsTest {
 
     private static final int TOGETHER = 20;
     private static final byte[] LARGE = new byte[3 << 20];
-    private static final JsonCodec<Integer> INT =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
 
     private static final CyclicBarrier MEETING = new CyclicBarrier(TOGETHER);
-    private static final CountDownLatch ASKED = new CountDownLatch(1);
-    private static final CountDownLatch INTERRUPTED = new CountDownLatch(1);
+    private static final StuckHandler STUCK = new StuckHandler();
 
-    @TempDir private static Path folder;
     private static Application node;
     private static Application caller;
 
@@ -56,13 +54,8 @@ class SecureCallsTest {
     static void start() throws Exception {
         Arrays.fill(LARGE, (byte) 'x');
         var keys = NodeKeys.local();
-        var secured =
-                Map.of(
-                        "GDD_HTTP_TLS_CERTIFICATE",
-                        keys.certificate().toString(),
-                        "GDD_HTTP_TLS_KEY",
-                        keys.key().toString());
-        node = Application.with(LocalSettings.of(secured)).serve(routes()).start();
+
+        node = Local.application(keys.serving()).serve(routes()).start();
         var calling =
                 Map.of(
                         "TWOSVC",
@@ -73,7 +66,7 @@ class SecureCallsTest {
                         "1",
                         "GDD_CLIENT_RETRIES",
                         "0");
-        caller = Application.with(Settings.load(new String[0], calling, folder));
+        caller = Local.application(calling);
     }
 
     @AfterAll
@@ -90,7 +83,7 @@ class SecureCallsTest {
         return Routes.of("twosvc", SecureCallsTest.class)
                 .route(Route.of("Meet", "POST", "/meet", SecureCallsTest::meet))
                 .route(Route.of("GetFault", "GET", "/fault", SecureCallsTest::fault))
-                .route(Route.of("GetNever", "GET", "/never", SecureCallsTest::never))
+                .route(Route.of("GetNever", "GET", "/never", STUCK))
                 .route(
                         Route.of("Send", "POST", "/send", SecureCallsTest::send)
                                 .consuming(MediaType.MULTIPART))
@@ -106,17 +99,6 @@ class SecureCallsTest {
 
     private static Response fault(Request request) {
         throw new Fault(409, "user.taken", "The name is taken.");
-    }
-
-    private static Response never(Request request) throws InterruptedException {
-        ASKED.countDown();
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException clientLeft) {
-            INTERRUPTED.countDown();
-            throw clientLeft;
-        }
-        return Response.noContent();
     }
 
     private static Response send(Request request) throws IOException {
@@ -138,16 +120,10 @@ class SecureCallsTest {
     @Test
     void callsShareOneConnectionWithoutWaitingForEachOther() throws Exception {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            var calls = new java.util.ArrayList<java.util.concurrent.Future<Integer>>();
+            var calls = new ArrayList<Future<Integer>>();
             for (int i = 0; i < TOGETHER; i++) {
-                var n = i;
-                calls.add(
-                        executor.submit(
-                                () ->
-                                        client().json(
-                                                        Call.of("Meet", "POST", "/meet")
-                                                                .query("n", Scalar.INT, n),
-                                                        INT)));
+                var call = Call.of("Meet", "POST", "/meet").query("n", Scalar.INT, i);
+                calls.add(executor.submit(() -> client().json(call, INT)));
             }
             for (int i = 0; i < TOGETHER; i++) {
                 assertThat(calls.get(i).get(20, TimeUnit.SECONDS)).isEqualTo(i);
@@ -180,20 +156,12 @@ class SecureCallsTest {
 
     @Test
     void anAbandonedCallIsCancelledOnTheServer() throws Exception {
-        var impatient =
-                Thread.ofVirtual()
-                        .start(
-                                () ->
-                                        assertThatThrownBy(
-                                                        () ->
-                                                                client().none(
-                                                                                Call.of(
-                                                                                        "GetNever",
-                                                                                        "GET",
-                                                                                        "/never")))
-                                                .isNotInstanceOf(Unknown.class));
-        assertThat(ASKED.await(20, TimeUnit.SECONDS)).isTrue();
+        var call = Call.of("GetNever", "GET", "/never");
+        var failure = new FutureTask<>(() -> catchThrowable(() -> client().none(call)));
+        var impatient = Thread.startVirtualThread(failure);
+        STUCK.awaitEntry();
         impatient.interrupt();
-        assertThat(INTERRUPTED.await(20, TimeUnit.SECONDS)).isTrue();
+        STUCK.awaitInterrupt();
+        assertThat(failure.get()).isNotInstanceOf(Unknown.class);
     }
 }

@@ -8,8 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
-import io.doudou.http.HttpOptions;
-import io.doudou.option.Settings;
+import io.doudou.http.NodeKeys;
 import io.doudou.service.Download;
 
 import org.junit.jupiter.api.AfterAll;
@@ -21,8 +20,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 class SecureNodeTest {
@@ -33,7 +32,7 @@ class SecureNodeTest {
 
     @BeforeAll
     static void startNode() throws Exception {
-        keys = NodeKeys.make(folder, "dns:localhost,ip:127.0.0.1");
+        keys = NodeKeys.local();
         node = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         node.setHttpsConfigurator(new HttpsConfigurator(keys.context()));
         node.createContext(
@@ -53,9 +52,9 @@ class SecureNodeTest {
 
     private static Application caller(Map<String, String> more) {
         var address = "https://127.0.0.1:" + node.getAddress().getPort();
-        var environment = new java.util.HashMap<>(more);
+        var environment = new HashMap<>(more);
         environment.put("SECRETSVC", address);
-        return Application.with(Settings.load(new String[0], environment, folder));
+        return Local.application(environment);
     }
 
     private static Download secret(Application caller) {
@@ -83,28 +82,12 @@ class SecureNodeTest {
 
     @Test
     void aCertificateForAnotherNameIsRefused() throws Exception {
-        var others = NodeKeys.make(Files.createDirectory(folder.resolve("other")), "dns:other");
-        var served =
-                Map.of(
-                        "GDD_HTTP_TLS_CERTIFICATE",
-                        others.certificate().toString(),
-                        "GDD_HTTP_TLS_KEY",
-                        others.key().toString());
-        var settings =
-                Settings.load(new String[0], served, folder)
-                        .with(HttpOptions.HOST, "127.0.0.1")
-                        .with(HttpOptions.PORT, 0);
-        try (var other = Application.with(settings).start();
+        var others = NodeKeys.make(folder, "dns:other");
+        var trust = others.certificate().toString();
+        try (var other = Local.application(others.serving()).start();
                 var caller =
-                        Application.with(
-                                Settings.load(
-                                        new String[0],
-                                        Map.of(
-                                                "SECRETSVC",
-                                                other.address(),
-                                                "GDD_CLIENT_TRUST",
-                                                others.certificate().toString()),
-                                        folder))) {
+                        Local.application(
+                                Map.of("SECRETSVC", other.address(), "GDD_CLIENT_TRUST", trust))) {
             assertThatThrownBy(() -> secret(caller))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("127.0.0.1");

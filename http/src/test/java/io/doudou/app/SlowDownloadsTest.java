@@ -2,9 +2,11 @@ package io.doudou.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.server.RawHttp2;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,15 +18,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Thousands of clients that stop in the middle of a large download, and a process with little
@@ -58,18 +56,10 @@ class SlowDownloadsTest {
     private static final String INITIAL_WINDOW_SIZE_0 = "000400000000";
 
     @TempDir private Path folder;
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
-
-    @AfterEach
-    void close() throws Exception {
-        while (!open.isEmpty()) {
-            open.pop().close();
-        }
-    }
+    @AutoClose private final Opened opened = new Opened();
 
     private URI start(Map<String, String> settings, String... options) throws IOException {
-        var programs = new StartedPrograms(folder, command -> command, options);
-        open.push(programs);
+        var programs = opened.add(new StartedPrograms(folder, command -> command, options));
         var all = new HashMap<>(settings);
         all.put("GDD_WRITE_TIMEOUT", "10m");
         var program = programs.start(ProgramWithFiles.class, all, "--port=0", "--host=127.0.0.1");
@@ -85,21 +75,9 @@ class SlowDownloadsTest {
     @Test
     void theyAndOthersAreServedOverTls() throws Exception {
         var keys = NodeKeys.local();
-        var address =
-                start(
-                        Map.of(
-                                "GDD_HTTP_TLS_CERTIFICATE",
-                                keys.certificate().toString(),
-                                "GDD_HTTP_TLS_KEY",
-                                keys.key().toString()),
-                        MEMORY_FOR_TLS,
-                        ENCRYPTS_FAST);
-        var trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trusted.init(keys.store());
-        var context = SSLContext.getInstance("TLS");
-        context.init(null, trusted.getTrustManagers(), null);
-        assertServed(
-                address, context.getSocketFactory(), STALLED_OVER_TLS, RECEIVE_BUFFER_BYTES_OF_TLS);
+        var address = start(keys.serving(), MEMORY_FOR_TLS, ENCRYPTS_FAST);
+        var sockets = NodeKeys.trusting(keys).getSocketFactory();
+        assertServed(address, sockets, STALLED_OVER_TLS, RECEIVE_BUFFER_BYTES_OF_TLS);
     }
 
     private void assertServed(URI address, SocketFactory sockets, int stalled, int bufferBytes)
@@ -117,7 +95,7 @@ class SlowDownloadsTest {
 
     /** Sends a request. */
     private Socket asking(URI address, Socket client, String path) throws IOException {
-        open.push(client);
+        opened.add(client);
         client.setSoTimeout(PATIENCE_MILLIS);
         client.connect(new InetSocketAddress(address.getHost(), address.getPort()));
         var request = "GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -134,8 +112,7 @@ class SlowDownloadsTest {
     void theyAndOthersAreServedOverHttp2WhoseWindowIsClosed() throws Exception {
         var address = start(Map.of(), MEMORY);
         for (int i = 0; i < STALLED / STREAMS; i++) {
-            var client = new RawHttp2(address.getPort());
-            open.push(client);
+            var client = opened.add(new RawHttp2(address.getPort()));
             var settings = HexFormat.of().parseHex(INITIAL_WINDOW_SIZE_0);
             client.frame(RawHttp2.SETTINGS, 0, 0, settings);
             for (int stream = 1; stream < 2 * STREAMS; stream += 2) {

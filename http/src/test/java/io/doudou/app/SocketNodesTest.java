@@ -1,18 +1,18 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -22,15 +22,13 @@ import io.doudou.selector.Selection;
 import io.doudou.stream.Source;
 import io.doudou.testkit.FreePort;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -41,24 +39,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(60)
 class SocketNodesTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
-    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    @AutoClose private final Opened opened = new Opened();
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     @TempDir private Path folder;
-
-    @AfterEach
-    void end() throws Exception {
-        while (!running.isEmpty()) {
-            running.pop().close();
-        }
-    }
-
-    private <T extends AutoCloseable> T closing(T opened) {
-        running.push(opened);
-        return opened;
-    }
 
     /** A program with these methods, for a process of its own. */
     static final class Node {
@@ -110,7 +93,7 @@ class SocketNodesTest {
     }
 
     private Application service(Map<String, String> settings) {
-        return closing(Application.with(LocalSettings.of(settings)))
+        return opened.add(Local.application(settings))
                 .filter(
                         (request, next) -> {
                             var headers = request.headers();
@@ -138,13 +121,7 @@ class SocketNodesTest {
     void secureNodesAreTrustedAndToldWhoCallsAsOverHttp() throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
-        var service =
-                service(
-                        Map.of(
-                                "GDD_HTTP_TLS_CERTIFICATE",
-                                certificate,
-                                "GDD_HTTP_TLS_KEY",
-                                keys.key().toString()));
+        var service = service(keys.serving());
         var address = service.address().replaceFirst("https", "wss");
 
         var suspicious = caller(Map.of("WORDS", address));
@@ -158,7 +135,7 @@ class SocketNodesTest {
     }
 
     private ServiceClient caller(Map<String, String> settings) {
-        return closing(Application.with(LocalSettings.of(settings)))
+        return opened.add(Local.application(settings))
                 .callFilter(
                         (attempt, next) -> {
                             attempt.header("Authorization", "Bearer of-" + attempt.service());
@@ -205,7 +182,7 @@ class SocketNodesTest {
 
     @Test
     void aKilledNodeEndsItsStreamsAtOnceGetsNoCallsAndIsFoundAgain() throws Exception {
-        var programs = closing(new StartedPrograms(folder));
+        var programs = opened.add(new StartedPrograms(folder));
         var ports = List.of(FreePort.find(), FreePort.find());
         var nodes = new ArrayList<Process>();
         for (var port : ports) {

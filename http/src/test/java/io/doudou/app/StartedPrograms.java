@@ -4,10 +4,16 @@ import io.doudou.testkit.JavaLauncher;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +36,8 @@ final class StartedPrograms implements AutoCloseable {
     private final UnaryOperator<List<String>> place;
     private final String[] options;
     private final List<Process> processes = new ArrayList<>();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /**
      * @param folder in which they run
@@ -70,6 +78,12 @@ final class StartedPrograms implements AutoCloseable {
         return process;
     }
 
+    /** Sends a GET to one of the programs. */
+    CompletableFuture<HttpResponse<String>> get(String url) {
+        return http.sendAsync(
+                HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
+    }
+
     /** Reads until the address is shown. */
     static String address(BufferedReader output, StringBuilder seen) throws IOException {
         for (var line = output.readLine(); line != null; line = output.readLine()) {
@@ -102,5 +116,6 @@ final class StartedPrograms implements AutoCloseable {
     @Override
     public void close() {
         processes.forEach(Process::destroyForcibly);
+        http.close();
     }
 }

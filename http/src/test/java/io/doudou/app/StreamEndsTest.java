@@ -1,25 +1,28 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
+import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
+import io.doudou.http.StuckHandler;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,10 +40,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -51,27 +53,18 @@ import java.util.concurrent.atomic.AtomicLong;
 @Timeout(60)
 class StreamEndsTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
     private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final String LARGE = "x".repeat(1 << 10);
 
     /** A bound for all kernel and framework buffers; an unbounded stream produces far more. */
     private static final long BUFFERED_MAX = 64 << 20;
 
-    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    @AutoClose private final Opened opened = new Opened();
     private final AtomicLong produced = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final CountDownLatch interrupted = new CountDownLatch(1);
     private final LinkedBlockingQueue<String> words = new LinkedBlockingQueue<>();
-    private NodeKeys keys;
-
-    @AfterEach
-    void end() throws Exception {
-        while (!running.isEmpty()) {
-            running.pop().close();
-        }
-    }
+    private final StuckHandler thinking = new StuckHandler();
+    private Application service;
 
     /** How the service is called. */
     enum Way {
@@ -90,54 +83,38 @@ class StreamEndsTest {
     }
 
     private Application application(Map<String, String> environment) {
-        var application = Application.with(LocalSettings.of(environment));
-        running.push(application);
-        return application;
+        return opened.add(Local.application(environment));
     }
 
     private Application service(Map<String, String> limits) {
         return application(limits).serve(routes()).start();
     }
 
-    private Application secureService(Map<String, String> limits) throws Exception {
-        keys = NodeKeys.local();
-        var all = new HashMap<>(limits);
-        all.put("GDD_HTTP_TLS_CERTIFICATE", keys.certificate().toString());
-        all.put("GDD_HTTP_TLS_KEY", keys.key().toString());
-        return service(all);
-    }
-
-    private ServiceClient client(Way way, Map<String, String> limits) throws Exception {
-        var isSecure = way.name().startsWith("SECURE_");
-        var service = isSecure ? secureService(limits) : service(limits);
+    private ServiceClient client(Way way, Map<String, String> limits) {
+        var settings = new HashMap<>(limits);
+        var trust = "";
+        if (way.name().startsWith("SECURE_")) {
+            settings.putAll(NodeKeys.local().serving());
+            trust = NodeKeys.local().certificate().toString();
+        }
+        service = service(settings);
         var address = way.scheme + "://" + URI.create(service.address()).getAuthority();
-        var trust = isSecure ? keys.certificate().toString() : "";
         return application(Map.of("WORDS", address, "GDD_CLIENT_TRUST", trust)).client("words");
     }
 
     private Routes routes() {
         return Routes.of("words", StreamEndsTest.class)
-                .route(
-                        Route.of("Chat", "POST", "/chat", StreamEndsTest::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Words.Chat", Passing.BODY))
-                .route(
-                        Route.of("Gather", "POST", "/gather", StreamEndsTest::gather)
-                                .consuming(MediaType.ITEMS)
-                                .procedure("Words.Gather", Passing.BODY))
-                .route(
-                        Route.of("Said", "GET", "/said", this::said)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Words.Said", Passing.NAMED))
-                .route(
-                        Route.of("Flood", "GET", "/flood", this::flood)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Words.Flood", Passing.NAMED))
-                .route(
-                        Route.of("Think", "GET", "/think", this::think)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Words.Think", Passing.NAMED));
+                .route(Procedures.bidirectional("Words.Chat", StreamEndsTest::chat))
+                .route(Procedures.clientStream("Words.Gather", StreamEndsTest::gather))
+                .route(withoutArguments("Said", this::said))
+                .route(withoutArguments("Flood", this::flood))
+                .route(withoutArguments("Think", thinking));
+    }
+
+    private static Route withoutArguments(String name, Handler handler) {
+        return Route.of(name, "GET", "/" + name.toLowerCase(Locale.ROOT), handler)
+                .producing(MediaType.ITEMS)
+                .procedure("Words." + name, Passing.NAMED);
     }
 
     private static Response chat(Request request) {
@@ -196,17 +173,6 @@ class StreamEndsTest {
         }
     }
 
-    /** Blocks before its first value, until it is interrupted. */
-    private Response think(Request request) throws InterruptedException {
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException late) {
-            interrupted.countDown();
-            throw late;
-        }
-        return Response.items(request, TEXT, Source.of(List.of()));
-    }
-
     private static Map<String, String> limit(String name) {
         return Map.of(name, LIMIT.toMillis() + "ms");
     }
@@ -218,12 +184,6 @@ class StreamEndsTest {
                         sink.put(words.take());
                     }
                 });
-    }
-
-    private Call chatting() {
-        return Call.of("Chat", "POST", "/chat")
-                .procedure("Words.Chat", Passing.BODY)
-                .items("texts", TEXT, asked());
     }
 
     private static Call listening() {
@@ -245,7 +205,7 @@ class StreamEndsTest {
     void aSilentStreamEndsWithATimeout(Way way) throws Exception {
         var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         words.add("one");
-        try (var answers = client.items(chatting(), TEXT)) {
+        try (var answers = client.items(chattingOf(asked()), TEXT)) {
             assertThat(answers.next()).isEqualTo("re: one");
             assertThatThrownBy(answers::next)
                     .isInstanceOfSatisfying(
@@ -259,10 +219,7 @@ class StreamEndsTest {
             names = {"SOCKETS", "SECURE_SOCKETS"})
     void aStreamThatIsOnlyTakenEndsInTheSameWay(Way way) throws Exception {
         var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
-        var call =
-                Call.of("Gather", "POST", "/gather")
-                        .procedure("Words.Gather", Passing.BODY)
-                        .items("texts", TEXT, asked());
+        var call = Procedures.call("Words.Gather").items("texts", TEXT, asked());
         assertThatThrownBy(() -> client.json(call, TEXT))
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertFault(fault, 408, "body.timeout"));
@@ -270,7 +227,7 @@ class StreamEndsTest {
 
     @Test
     void aGoMicroClientGetsTheTimeoutToo() throws Exception {
-        var service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
+        service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
             assertThat(caller.answer()).contains("\"code\":408");
@@ -300,9 +257,7 @@ class StreamEndsTest {
     }
 
     private static Call chattingOf(Source<String> texts) {
-        return Call.of("Chat", "POST", "/chat")
-                .procedure("Words.Chat", Passing.BODY)
-                .items("texts", TEXT, texts);
+        return Procedures.call("Words.Chat").items("texts", TEXT, texts);
     }
 
     private static void hi(Source.Sink<String> sink) throws InterruptedException {
@@ -327,7 +282,7 @@ class StreamEndsTest {
                         })
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(504));
-        interrupted.await();
+        thinking.awaitInterrupt();
     }
 
     // A peer that does not read.
@@ -346,7 +301,7 @@ class StreamEndsTest {
             })
     void aPeerThatStopsReadingEndsTheProducerAndCostsNoMemory(String request) throws Exception {
         // Keep-alive lines, sent every 100 ms, must not count as progress of the peer.
-        var service = service(Map.of("GDD_WRITE_TIMEOUT", "400ms", "GDD_IDLE_TIMEOUT", "400ms"));
+        service = service(Map.of("GDD_WRITE_TIMEOUT", "400ms", "GDD_IDLE_TIMEOUT", "400ms"));
         try (var socket = new Socket("127.0.0.1", URI.create(service.address()).getPort())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             closed.await();
@@ -357,13 +312,17 @@ class StreamEndsTest {
     @ParameterizedTest
     @EnumSource
     void aClientThatReadsSlowlySlowsTheProducerDown(Way way) throws Exception {
-        var client = client(way, Map.of());
+        assertSlowReaderSlowsProducer(client(way, Map.of()), 10_000);
+    }
+
+    private void assertSlowReaderSlowsProducer(ServiceClient client, int valuesAfterwards)
+            throws InterruptedException {
         var call = Call.of("Flood", "GET", "/flood").procedure("Words.Flood", Passing.NAMED);
         try (var flood = client.items(call, TEXT)) {
             assertThat(flood.next()).isEqualTo(LARGE);
             awaitStandstill();
             assertThat(produced.get()).isLessThan(BUFFERED_MAX);
-            for (int i = 0; i < 10_000; i++) {
+            for (int i = 0; i < valuesAfterwards; i++) {
                 assertThat(flood.next()).hasSize(LARGE.length());
             }
         }
@@ -388,7 +347,6 @@ class StreamEndsTest {
     }
 
     private void assertStreamsHearTheEnd(ServiceClient client) throws Exception {
-        var service = running.stream().skip(1).findFirst().orElseThrow();
         try (var heard = client.items(listening(), TEXT);
                 var chat = client.items(chattingOf(Source.from(StreamEndsTest::hi)), TEXT)) {
             words.add("one");
@@ -407,11 +365,11 @@ class StreamEndsTest {
     @EnumSource
     void aStreamThatEndsWithinTheGraceIsWhole(Way way) throws Exception {
         var client = client(way, Map.of("GDD_GRACE_TIMEOUT", "20s"));
-        var service = running.stream().skip(1).findFirst().orElseThrow();
+
         try (var heard = client.items(listening(), TEXT)) {
             words.add("one");
             assertThat(heard.next()).isEqualTo("one");
-            var stopping = Thread.ofVirtual().start(() -> close(service));
+            var stopping = Thread.ofVirtual().start(service::close);
             words.add("two");
             words.add("");
             assertThat(heard.next()).isEqualTo("two");
@@ -420,17 +378,9 @@ class StreamEndsTest {
         }
     }
 
-    private static void close(AutoCloseable service) {
-        try {
-            service.close();
-        } catch (Exception failure) {
-            throw new IllegalStateException(failure);
-        }
-    }
-
     @Test
     void aBrowserIsNotifiedOfShutdown() throws Exception {
-        var service = service(Map.of("GDD_GRACE_TIMEOUT", "200ms"));
+        service = service(Map.of("GDD_GRACE_TIMEOUT", "200ms"));
         words.add("one");
         try (var browser = HttpClient.newHttpClient()) {
             var request =
@@ -450,14 +400,10 @@ class StreamEndsTest {
 
     /** A service and its caller that reach each other over a transport only. */
     private ServiceClient carriedClient(Map<String, String> limits) {
-        var backbone = Backbone.inMemory();
-        running.push(backbone);
-        var service = Application.with(LocalSettings.of(limits), backbone);
-        running.push(service);
+        var backbone = opened.add(Backbone.inMemory());
+        service = opened.add(Application.with(Local.settings(limits), backbone));
         service.serve(routes()).start();
-        var caller = Application.with(LocalSettings.of(Map.of()), backbone);
-        running.push(caller);
-        return caller.client("words");
+        return opened.add(Application.with(Local.settings(Map.of()), backbone)).client("words");
     }
 
     @Test
@@ -467,22 +413,12 @@ class StreamEndsTest {
 
     @Test
     void aClientThatReadsSlowlyOverATransportSlowsTheProducerDown() throws Exception {
-        var client = carriedClient(Map.of());
-        var call = Call.of("Flood", "GET", "/flood").procedure("Words.Flood", Passing.NAMED);
-        try (var flood = client.items(call, TEXT)) {
-            assertThat(flood.next()).isEqualTo(LARGE);
-            awaitStandstill();
-            assertThat(produced.get()).isLessThan(BUFFERED_MAX);
-            for (int i = 0; i < 1_000; i++) {
-                assertThat(flood.next()).hasSize(LARGE.length());
-            }
-        }
-        closed.await();
+        assertSlowReaderSlowsProducer(carriedClient(Map.of()), 1_000);
     }
 
     @Test
     void aMessageThatIsHalfSentEndsWithATimeout() throws IOException {
-        var service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
+        service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
             caller.write(
@@ -495,7 +431,7 @@ class StreamEndsTest {
 
     @Test
     void hugeHeadersEndTheStream() throws IOException {
-        var service = service(Map.of());
+        service = service(Map.of());
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
             caller.write("POST / HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(20_000) + "\r\n\r\n");

@@ -1,12 +1,12 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
@@ -16,6 +16,8 @@ import io.doudou.http.ClientOptions;
 import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -26,7 +28,7 @@ import io.doudou.option.Settings;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,12 +36,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -50,63 +54,35 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class StreamedCallsTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-    private static final JsonCodec<Integer> NUMBER =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
-
     private static final LinkedBlockingQueue<String> CLOSED = new LinkedBlockingQueue<>();
 
+    @AutoClose private static final Opened OPENED = new Opened();
+    private static final Map<Place, Application> CALLERS = new EnumMap<>(Place.class);
     private static Application here;
-    private static Application elsewhere;
-    private static Application calling;
-    private static Application socket;
-    private static Application there;
-    private static Application secure;
-    private static Application secureCalling;
-    private static Backbone backbone;
-    private static Application carried;
-    private static Application carriedCalling;
 
     @BeforeAll
-    static void start() throws Exception {
-        here = Application.with(local(Map.of("GDD_IDLE_TIMEOUT", "1s"))).serve(routes()).start();
-        elsewhere = Application.with(local(Map.of("STREAMSVC", here.address())));
-        var procedures = here.address().replace("http://", "mucp://");
-        calling = Application.with(local(Map.of("STREAMSVC", procedures)));
-        var sockets = here.address().replace("http://", "ws://");
-        socket = Application.with(local(Map.of("STREAMSVC", sockets)));
-        var keys = NodeKeys.local();
-        there = Application.with(local(served(keys))).serve(routes()).start();
-        shakeHands(trusting(keys, there.address()));
-        secure = Application.with(local(trusting(keys, there.address())));
-        var secured = there.address().replace("https://", "mucps://");
-        secureCalling = Application.with(local(trusting(keys, secured)));
-        backbone = Backbone.inMemory();
-        carried = Application.with(local(Map.of()), backbone).serve(routes()).start();
-        carriedCalling = Application.with(local(Map.of()), backbone);
+    static void start() {
+        here = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
+        var there = application(NodeKeys.local().serving()).serve(routes()).start();
+        shakeHands(trusting(NodeKeys.local(), there.address()));
+        CALLERS.put(Place.HERE, here);
+        CALLERS.put(Place.ELSEWHERE, caller(here, "http"));
+        CALLERS.put(Place.CALLED, caller(here, "mucp"));
+        CALLERS.put(Place.SOCKET, caller(here, "ws"));
+        CALLERS.put(Place.SECURE, caller(there, "https"));
+        CALLERS.put(Place.SECURE_CALLED, caller(there, "mucps"));
+        var backbone = OPENED.add(Backbone.inMemory());
+        OPENED.add(Application.with(local(Map.of()), backbone)).serve(routes()).start();
+        CALLERS.put(Place.CARRIED, OPENED.add(Application.with(local(Map.of()), backbone)));
     }
 
-    @AfterAll
-    static void stop() {
-        carriedCalling.close();
-        carried.close();
-        backbone.close();
-        secureCalling.close();
-        secure.close();
-        there.close();
-        socket.close();
-        calling.close();
-        elsewhere.close();
-        here.close();
+    private static Application application(Map<String, String> environment) {
+        return OPENED.add(Application.with(local(environment)));
     }
 
-    private static Map<String, String> served(NodeKeys keys) {
-        return Map.of(
-                "GDD_HTTP_TLS_CERTIFICATE",
-                keys.certificate().toString(),
-                "GDD_HTTP_TLS_KEY",
-                keys.key().toString());
+    private static Application caller(Application service, String scheme) {
+        return application(
+                trusting(NodeKeys.local(), service.address().replaceFirst("https?", scheme)));
     }
 
     private static Map<String, String> trusting(NodeKeys keys, String address) {
@@ -115,13 +91,13 @@ class StreamedCallsTest {
 
     /** The first handshake of a process loads classes for longer than the tests wait. */
     private static void shakeHands(Map<String, String> trusting) {
-        try (var patient = Application.with(LocalSettings.of(trusting))) {
-            assertThat(all(patient.client("streamsvc").items(count(1), NUMBER))).hasSize(1);
+        try (var patient = Local.application(trusting)) {
+            assertThat(all(patient.client("streamsvc").items(count(1), INT))).hasSize(1);
         }
     }
 
     private static Settings local(Map<String, String> environment) {
-        return LocalSettings.of(environment).with(ClientOptions.TIMEOUT, Duration.ofSeconds(2));
+        return Local.settings(environment).with(ClientOptions.TIMEOUT, Duration.ofSeconds(2));
     }
 
     /** Where the called service lives. */
@@ -141,17 +117,7 @@ class StreamedCallsTest {
     }
 
     private static ServiceClient client(Place place) {
-        var caller =
-                switch (place) {
-                    case HERE -> here;
-                    case ELSEWHERE -> elsewhere;
-                    case CALLED -> calling;
-                    case SOCKET -> socket;
-                    case SECURE -> secure;
-                    case SECURE_CALLED -> secureCalling;
-                    case CARRIED -> carriedCalling;
-                };
-        return caller.client("streamsvc");
+        return CALLERS.get(place).client("streamsvc");
     }
 
     private static Routes routes() {
@@ -204,7 +170,7 @@ class StreamedCallsTest {
                                         : new IllegalStateException("an internal secret");
                             }
                         });
-        return Response.items(request, NUMBER, numbers);
+        return Response.items(request, INT, numbers);
     }
 
     /** Streams its request id once and then nothing; reports when it is closed. */
@@ -235,7 +201,7 @@ class StreamedCallsTest {
 
     private static Response sum(Request request) {
         var input = Input.of(request);
-        var numbers = input.items("numbers", NUMBER);
+        var numbers = input.items("numbers", INT);
         input.throwIfInvalid();
         var sum = 0;
         for (var number : numbers) {
@@ -244,7 +210,7 @@ class StreamedCallsTest {
             }
             sum += number;
         }
-        return Response.json(NUMBER, sum);
+        return Response.json(INT, sum);
     }
 
     private static Response chat(Request request) {
@@ -257,7 +223,7 @@ class StreamedCallsTest {
     }
 
     private static Call sum(Source<Integer> numbers) {
-        return call("Sum", "POST", "/sum").items("numbers", NUMBER, numbers);
+        return call("Sum", "POST", "/sum").items("numbers", INT, numbers);
     }
 
     /** Waits until the source of that name is closed. */
@@ -278,9 +244,9 @@ class StreamedCallsTest {
     @ParameterizedTest
     @EnumSource
     void aMethodAnswersWithManyValues(Place place) {
-        assertThat(all(client(place).items(count(10), NUMBER)))
+        assertThat(all(client(place).items(count(10), INT)))
                 .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
-        assertThat(all(client(place).items(count(0), NUMBER))).isEmpty();
+        assertThat(all(client(place).items(count(0), INT))).isEmpty();
     }
 
     @ParameterizedTest
@@ -312,15 +278,15 @@ class StreamedCallsTest {
     @EnumSource
     void aMethodTakesManyValues(Place place) {
         var numbers = Source.of(IntStream.rangeClosed(1, 1000).boxed().toList());
-        assertThat(client(place).json(sum(numbers), NUMBER)).isEqualTo(500_500);
-        assertThat(client(place).json(sum(Source.of(List.of())), NUMBER)).isZero();
+        assertThat(client(place).json(sum(numbers), INT)).isEqualTo(500_500);
+        assertThat(client(place).json(sum(Source.of(List.of())), INT)).isZero();
     }
 
     @ParameterizedTest
     @EnumSource
     void aFaultAfterTheFirstValueReachesTheCallerWhole(Place place) {
         var call = count(2).query("failing", Scalar.STRING, "fault");
-        try (var numbers = client(place).items(call, NUMBER)) {
+        try (var numbers = client(place).items(call, INT)) {
             assertThat(numbers.next()).isEqualTo(1);
             assertThat(numbers.next()).isEqualTo(2);
             var fault = new Fault(409, "too.many", "No more.").with("last", "2");
@@ -333,7 +299,7 @@ class StreamedCallsTest {
     @EnumSource
     void aFailureInsideSaysNothingOfIt(Place place) {
         var call = count(1).query("failing", Scalar.STRING, "bug");
-        try (var numbers = client(place).items(call, NUMBER)) {
+        try (var numbers = client(place).items(call, INT)) {
             assertThat(numbers.next()).isEqualTo(1);
             assertThatThrownBy(numbers::next)
                     .isInstanceOfSatisfying(
@@ -345,7 +311,7 @@ class StreamedCallsTest {
     @ParameterizedTest
     @EnumSource
     void aFaultBeforeTheStreamHasItsStatus(Place place) {
-        assertThatThrownBy(() -> all(client(place).items(count(-1), NUMBER)))
+        assertThatThrownBy(() -> all(client(place).items(count(-1), INT)))
                 .isEqualTo(new Fault(404, "nothing.below", "There is nothing below zero."));
     }
 
@@ -354,7 +320,7 @@ class StreamedCallsTest {
     void aValueThatDoesNotFitIsNamed(Place place) {
         var call =
                 call("Sum", "POST", "/sum").items("numbers", TEXT, Source.of(List.of("no number")));
-        assertThatThrownBy(() -> client(place).json(call, NUMBER))
+        assertThatThrownBy(() -> client(place).json(call, INT))
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(400))
                 .hasMessageContaining("numbers[0]");
@@ -370,7 +336,7 @@ class StreamedCallsTest {
                             sink.put(-1);
                             never.await();
                         });
-        assertThatThrownBy(() -> client(place).json(sum(new Told<>(numbers, "sum")), NUMBER))
+        assertThatThrownBy(() -> client(place).json(sum(new Told<>(numbers, "sum")), INT))
                 .isEqualTo(new Fault(409, "number.negative", "A number is negative."));
         awaitClosed("sum");
     }
@@ -384,7 +350,7 @@ class StreamedCallsTest {
                             sink.put(1);
                             throw new Fault(418, "teapot", "No number.");
                         });
-        assertThatThrownBy(() -> client(place).json(sum(numbers), NUMBER))
+        assertThatThrownBy(() -> client(place).json(sum(numbers), INT))
                 .isInstanceOf(ServiceException.class);
     }
 
@@ -397,7 +363,7 @@ class StreamedCallsTest {
                             sink.put(1);
                             throw new IllegalStateException("out of numbers");
                         });
-        assertThatThrownBy(() -> client(place).json(sum(numbers), NUMBER))
+        assertThatThrownBy(() -> client(place).json(sum(numbers), INT))
                 .isInstanceOf(Cancelled.class)
                 .hasMessageContaining("the values to send failed")
                 .hasStackTraceContaining("out of numbers");
@@ -407,13 +373,7 @@ class StreamedCallsTest {
     @ParameterizedTest
     @EnumSource
     void closingEndsTheStreamOnTheOtherSide(Place place) throws InterruptedException {
-        var scope =
-                new CallScope(
-                        "id-1",
-                        java.util.OptionalLong.empty(),
-                        java.util.Optional.empty(),
-                        java.util.Optional.empty(),
-                        Map.of("tenant", "a"));
+        var scope = CallScope.named("id-1").with("tenant", "a");
         var call = call("Endless", "GET", "/endless").query("name", Scalar.STRING, "left");
         var values = scope.call(() -> client(place).items(call, TEXT));
         assertThat(values.next()).isEqualTo("left a");
@@ -440,14 +400,13 @@ class StreamedCallsTest {
     @EnumSource(names = {"HERE", "ELSEWHERE", "CALLED", "CARRIED"})
     void manyValuesStayInOrder(Place place) {
         var expected = 0;
-        var begin = System.nanoTime();
-        try (var numbers = client(place).items(count(100_000), NUMBER)) {
+
+        try (var numbers = client(place).items(count(100_000), INT)) {
             for (var number : numbers) {
                 assertThat(number).isEqualTo(++expected);
             }
         }
         assertThat(expected).isEqualTo(100_000);
-        System.err.println(place + " " + (System.nanoTime() - begin) / 1_000_000 + " ms");
     }
 
     // Other processes.
@@ -473,7 +432,7 @@ class StreamedCallsTest {
         try (var foreign = HttpClient.newHttpClient()) {
             var request = get("/count?to=3&failing=fault", "application/x-ndjson");
             assertThatThrownBy(() -> foreign.send(request, BodyHandlers.ofString()))
-                    .isInstanceOf(java.io.IOException.class);
+                    .isInstanceOf(IOException.class);
         }
     }
 

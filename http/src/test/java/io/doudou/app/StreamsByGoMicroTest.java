@@ -1,22 +1,19 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.INT;
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Fault;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -38,65 +35,39 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class StreamsByGoMicroTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-    private static final JsonCodec<Integer> NUMBER =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
-
     private static final CountDownLatch BEGUN = new CountDownLatch(1);
     private static final CountDownLatch LEFT = new CountDownLatch(1);
 
-    private static Application service;
+    @AutoClose private static Application service;
 
     @BeforeAll
     static void start() {
         service =
-                Application.with(
-                                LocalSettings.of(Map.of())
-                                        .with(HttpOptions.BODY_BYTES_MAX, 10_000L))
+                Application.with(Local.settings(Map.of()).with(HttpOptions.BODY_BYTES_MAX, 10_000L))
                         .serve(routes())
                         .start();
     }
 
-    @AfterAll
-    static void stop() {
-        service.close();
-    }
-
     private static Routes routes() {
         return Routes.of("greeter", StreamsByGoMicroTest.class)
-                .route(
-                        Route.of("Count", "POST", "/count", StreamsByGoMicroTest::count)
-                                .consuming(MediaType.JSON)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Count", Passing.BODY))
-                .route(
-                        Route.of("Sum", "POST", "/sum", StreamsByGoMicroTest::sum)
-                                .consuming(MediaType.ITEMS)
-                                .procedure("Greeter.Sum", Passing.BODY))
-                .route(
-                        Route.of("Chat", "POST", "/chat", StreamsByGoMicroTest::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Chat", Passing.BODY))
-                .route(
-                        Route.of("Wait", "POST", "/wait", StreamsByGoMicroTest::await)
-                                .consuming(MediaType.ITEMS)
-                                .procedure("Greeter.Wait", Passing.BODY));
+                .route(Procedures.serverStream("Greeter.Count", StreamsByGoMicroTest::count))
+                .route(Procedures.clientStream("Greeter.Sum", StreamsByGoMicroTest::sum))
+                .route(Procedures.bidirectional("Greeter.Chat", StreamsByGoMicroTest::chat))
+                .route(Procedures.clientStream("Greeter.Wait", StreamsByGoMicroTest::await));
     }
 
     private static Response count(Request request) {
-        var to = Input.of(request).body("to", NUMBER);
+        var to = Input.of(request).body("to", INT);
         return Response.items(
-                request, NUMBER, Source.of(IntStream.rangeClosed(1, to).boxed().toList()));
+                request, INT, Source.of(IntStream.rangeClosed(1, to).boxed().toList()));
     }
 
     private static Response sum(Request request) {
         var sum = 0;
-        for (var number : Input.of(request).items("numbers", NUMBER)) {
+        for (var number : Input.of(request).items("numbers", INT)) {
             sum += number;
         }
-        return Response.json(NUMBER, sum);
+        return Response.json(INT, sum);
     }
 
     private static Response chat(Request request) {
@@ -338,12 +309,11 @@ class StreamsByGoMicroTest {
         try (var caller = caller("Greeter.Count")) {
             caller.send("{}");
             caller.send("100000");
-            var begin = System.nanoTime();
+
             for (int i = 1; i <= 100_000; i++) {
                 assertThat(caller.answer()).isEqualTo("" + i);
             }
             assertThat(caller.answer()).isEqualTo("[EOS]");
-            System.err.println((System.nanoTime() - begin) / 1_000_000 + " ms");
         }
     }
 }

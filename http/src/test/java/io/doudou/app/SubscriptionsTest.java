@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,38 +12,24 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.http.HttpOptions;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Tests the subscriptions of an application from its start to its stop. */
 class SubscriptionsTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
-    private final Application application = Application.with(local());
+    @AutoClose private final Application application = Application.with(local());
     private final LinkedBlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<Delivery> dead = new LinkedBlockingQueue<>();
 
     private static Settings local() {
         return Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
-    }
-
-    @AfterEach
-    void stop() {
-        application.close();
     }
 
     @Test
@@ -90,13 +78,7 @@ class SubscriptionsTest {
         application
                 .subscribe("orders", delivery -> seen.add(CallScope.current()), Terms.alone())
                 .start();
-        var scope =
-                new CallScope(
-                        "request-7",
-                        OptionalLong.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Map.of("tenant", "a"));
+        var scope = CallScope.named("request-7").with("tenant", "a");
         scope.call(
                 () -> {
                     application.broker().publish("orders", Message.of("7"));

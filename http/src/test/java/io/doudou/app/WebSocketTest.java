@@ -1,12 +1,12 @@
 package io.doudou.app;
 
+import static io.doudou.http.Codecs.TEXT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
+import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.Request;
@@ -39,9 +39,6 @@ import java.util.logging.StreamHandler;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebSocketTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
     private static final String DEFLATE = "Sec-WebSocket-Extensions: permessage-deflate";
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
@@ -59,23 +56,14 @@ class WebSocketTest {
     }
 
     private Application start(Map<String, String> settings) {
-        return Application.with(LocalSettings.of(settings)).serve(routes()).start();
+        return Local.application(settings).serve(routes()).start();
     }
 
     private Routes routes() {
         return Routes.of("words", WebSocketTest.class)
-                .route(
-                        Route.of("Chat", "POST", "/channels/{channel}", this::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS))
-                .route(
-                        Route.of("Echo", "POST", "/echo", WebSocketTest::echo)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS))
-                .route(
-                        Route.of("Vanish", "POST", "/vanish", WebSocketTest::echo)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS))
+                .route(bothWays("Chat", "/channels/{channel}", this::chat))
+                .route(bothWays("Echo", "/echo", WebSocketTest::echo))
+                .route(bothWays("Vanish", "/vanish", WebSocketTest::echo))
                 .route(
                         Route.of("Gather", "POST", "/gather", WebSocketTest::gather)
                                 .consuming(MediaType.ITEMS))
@@ -89,6 +77,12 @@ class WebSocketTest {
                 .route(
                         Route.of("Hello", "GET", "/hello", _ -> Response.json(TEXT, "hi"))
                                 .producing(MediaType.JSON));
+    }
+
+    private static Route bothWays(String name, String path, Handler handler) {
+        return Route.of(name, "POST", path, handler)
+                .consuming(MediaType.ITEMS)
+                .producing(MediaType.ITEMS);
     }
 
     private Response chat(Request request) {

@@ -214,13 +214,7 @@ class HttpBrokerTest {
     @Test
     void messagesForADeadProcessGoToTheNextMemberOfItsQueue() throws Exception {
         var asked = new CountDownLatch(1);
-        try (var suspended =
-                new RawNode(
-                        line -> {
-                            line.request();
-                            asked.countDown();
-                            line.in().readAllBytes();
-                        })) {
+        try (var suspended = RawNode.silent(asked)) {
             announce("suspended", "billing", suspended.address());
             var publishing = Thread.ofVirtual().start(() -> here.publish("orders", MESSAGE));
             asked.await();

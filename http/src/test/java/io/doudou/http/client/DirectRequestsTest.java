@@ -33,7 +33,7 @@ class DirectRequestsTest extends RawNodeTest {
 
     @Test
     void aSmallRequestIsSentWhileTheEventLoopsAreBusy() throws Exception {
-        converse(this::readAndRespond);
+        start(RawNode.saying(RawNode.ok("read"), request -> received.add(request.text())));
         post("opens the connection");
         received.clear();
         var resume = new Semaphore(0);
@@ -49,13 +49,6 @@ class DirectRequestsTest extends RawNodeTest {
 
         assertThat(call.get()).isEqualTo("read");
         assertThat(node.connections()).isEqualTo(1);
-    }
-
-    private void readAndRespond(RawNode.Line line) throws IOException {
-        for (var request = line.request(); request != null; request = line.request()) {
-            received.add(request.text());
-            line.say(RawNode.ok("read"));
-        }
     }
 
     /** A node may respond before it reads a request, so that the send buffer fills up. */

@@ -219,11 +219,7 @@ class HostileNodeTest extends RawNodeTest {
 
     @Test
     void aResponseWithoutLengthEndsWithItsConnection() throws IOException {
-        converse(
-                line -> {
-                    line.request();
-                    line.say("HTTP/1.0 200 OK\r\n\r\nall of it");
-                });
+        start(RawNode.sayingOnce("HTTP/1.0 200 OK\r\n\r\nall of it"));
         assertThat(get()).isEqualTo("all of it");
         assertThat(get()).isEqualTo("all of it");
         assertThat(node.connections()).isEqualTo(2);

@@ -186,7 +186,7 @@ class HttpNodeClientTest extends RawNodeTest {
     /** The request as the node receives it. */
     private RawNode.Heard heard(Call call) throws IOException {
         var heard = new AtomicReference<RawNode.Heard>();
-        start(RawNode.hearing(heard::set));
+        start(RawNode.saying(RawNode.ok("{}"), heard::set));
         client.send(call.outgoing(), later(), Shape.WHOLE);
         return heard.get();
     }
@@ -211,18 +211,9 @@ class HttpNodeClientTest extends RawNodeTest {
                 .hasMessageContaining("before a response came");
     }
 
-    /** Starts a node that sends this response once on each connection, and closes it. */
-    private void respondOnce(String response) throws IOException {
-        converse(
-                line -> {
-                    line.request();
-                    line.say(response);
-                });
-    }
-
     @Test
     void aNodeThatDiesInTheMiddleOfItsResponseIsNamedWithWhatHadArrived() throws IOException {
-        respondOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
+        start(RawNode.sayingOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf"));
         assertThatThrownBy(this::get)
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("in the middle of the response, after 4 bytes");
@@ -230,7 +221,9 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aChunkedResponseWithoutItsEndIsNotTakenForWhole() throws IOException {
-        respondOnce("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n");
+        start(
+                RawNode.sayingOnce(
+                        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n"));
         assertThatThrownBy(this::get).isInstanceOf(Unknown.class);
     }
 
@@ -438,7 +431,7 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aStreamThatBreaksOffSaysSo() throws IOException {
-        respondOnce("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
+        start(RawNode.sayingOnce("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour"));
         try (var stream = stream()) {
             assertThatThrownBy(stream::readAllBytes)
                     .isInstanceOf(IOException.class)

@@ -1,103 +1,30 @@
 package io.doudou.http.client;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.binary.Encodings;
-import io.doudou.http.Call;
 import io.doudou.http.ClientOptions;
-import io.doudou.http.loop.Engine;
-import io.doudou.http.socket.NodeResponse;
-import io.doudou.http.socket.NodeResponse.Shape;
-import io.doudou.http.socket.TimeLimit;
 import io.doudou.option.Settings;
-import io.doudou.registry.Node;
-import io.doudou.registry.Registry;
-import io.doudou.registry.Service;
-import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Calls keep working while nodes join, become suspect and leave. */
-class LiveRegistryTest {
+class LiveRegistryTest extends RegisteredNodesTest {
 
-    private static final Ticker TICKER = Ticker.system();
-
-    private final Registry registry = Registry.inMemory();
-    private final Engine engine = Engine.start();
-    private final Map<String, RawNode> nodes = new HashMap<>();
-    private final Clients clients =
-            new Clients(
-                    Settings.none()
-                            .with(ClientOptions.SELECTOR, ClientOptions.Strategy.ROUND_ROBIN),
-                    engine,
-                    registry,
-                    CallProtocols.PLAIN,
-                    Encodings.standard(),
-                    new Random(1),
-                    TICKER);
-
-    @AfterEach
-    void close() {
-        clients.close();
-        registry.close();
-        nodes.values().forEach(RawNode::close);
-        engine.close();
-    }
-
-    /** A node that answers with its name. */
-    private void join(String name) {
-        try {
-            nodes.put(name, RawNode.saying(RawNode.ok(name)));
-        } catch (IOException noPort) {
-            throw new UncheckedIOException(noPort);
-        }
-        announce(name, Map.of());
-    }
-
-    private void announce(String name, Map<String, String> metadata) {
-        var node = new Node(name, nodes.get(name).address(), metadata);
-        registry.register(Service.of("usersvc", List.of(node)));
-    }
-
-    private void leave(String name) {
-        var node = new Node(name, nodes.get(name).address(), Map.of());
-        registry.deregister(Service.of("usersvc", List.of(node)));
-    }
-
-    private String ask() {
-        return askBy("GET");
-    }
-
-    private String askBy(String method) {
-        var limit = new TimeLimit(TICKER.nanos() + Duration.ofSeconds(20).toNanos(), false, "late");
-        var request = Call.of("GetUser", method, "/user").outgoing();
-        var response = clients.client("usersvc").send(request, limit, Shape.WHOLE);
-        return switch (response.content()) {
-            case NodeResponse.Whole whole -> new String(whole.bytes(), StandardCharsets.UTF_8);
-            case NodeResponse.Cut cut -> throw cut.failure();
-            case NodeResponse.Refused refused -> throw refused.fault();
-            case NodeResponse.Flow flow -> throw new AssertionError("a stream");
-        };
+    LiveRegistryTest() {
+        super(Settings.none().with(ClientOptions.SELECTOR, ClientOptions.Strategy.ROUND_ROBIN));
     }
 
     /** Calls until exactly these nodes respond, because the watch takes a moment. */
@@ -110,13 +37,13 @@ class LiveRegistryTest {
         do {
             answered = new TreeSet<>();
             for (int i = 0; i < 2 * names.length + 2; i++) {
-                answered.add(askBy(method));
+                answered.add(ask(method));
             }
         } while (!answered.equals(Set.of(names)));
     }
 
     @Test
-    void nodesThatJoinAreAskedAndThoseThatLeaveAreNot() {
+    void nodesThatJoinAreAskedAndThoseThatLeaveAreNot() throws IOException {
         join("a");
         awaitAnswersFrom("a");
         join("b");
@@ -134,27 +61,24 @@ class LiveRegistryTest {
         var going = new AtomicBoolean(true);
         var answered = ConcurrentHashMap.<String>newKeySet();
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        Runnable calling =
+                () -> {
+                    while (going.get() && failures.isEmpty()) {
+                        try {
+                            answered.add(ask("GET"));
+                        } catch (RuntimeException failure) {
+                            failures.add(failure);
+                        }
+                    }
+                };
         var callers = new ArrayList<Thread>();
         for (int i = 0; i < 4; i++) {
-            callers.add(
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        while (going.get() && failures.isEmpty()) {
-                                            try {
-                                                answered.add(ask());
-                                            } catch (RuntimeException failure) {
-                                                failures.add(failure);
-                                            }
-                                        }
-                                    }));
+            callers.add(Thread.startVirtualThread(calling));
         }
         for (int i = 0; i < 10; i++) {
             var name = "node " + i;
             join(name);
-            while (!answered.contains(name) && failures.isEmpty()) {
-                Thread.onSpinWait();
-            }
+            eventually(() -> answered.contains(name) || !failures.isEmpty());
             leave(name);
         }
         going.set(false);
@@ -166,14 +90,14 @@ class LiveRegistryTest {
     }
 
     @Test
-    void aNodeThatRefusesConnectionsIsAskedLastFromThenOn() {
+    void aNodeThatRefusesConnectionsIsAskedLastFromThenOn() throws IOException {
         join("a");
         join("b");
         awaitAnswersFrom("a", "b");
         // It is gone, and the registry does not know it yet.
-        nodes.get("a").close();
+        node("a").close();
         for (int i = 0; i < 20; i++) {
-            assertThat(ask()).isEqualTo("b");
+            assertThat(ask("GET")).isEqualTo("b");
         }
     }
 
@@ -182,7 +106,7 @@ class LiveRegistryTest {
         int calls = 100;
         join("a");
         var left = new CountDownLatch(calls / 2);
-        nodes.put(
+        join(
                 "b",
                 new RawNode(
                         line -> {
@@ -191,15 +115,12 @@ class LiveRegistryTest {
                             // Sends no response; the connection ends with the node.
                             left.await();
                         }));
-        announce("b", Map.of());
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var responses = new ArrayList<Future<String>>();
-            for (int i = 0; i < calls; i++) {
-                responses.add(threads.submit(this::ask));
-            }
-            for (var response : responses) {
-                assertThat(response.get()).isEqualTo("a");
-            }
+        var responses = new ArrayList<Future<String>>();
+        for (int i = 0; i < calls; i++) {
+            responses.add(threads.submit(() -> ask("GET")));
+        }
+        for (var response : responses) {
+            assertThat(response.get()).isEqualTo("a");
         }
         assertThat(left.getCount()).isZero();
     }
@@ -210,7 +131,7 @@ class LiveRegistryTest {
         join("a");
         var asked = new CountDownLatch(connections);
         var released = new CountDownLatch(1);
-        nodes.put(
+        join(
                 "b",
                 new RawNode(
                         line -> {
@@ -218,17 +139,15 @@ class LiveRegistryTest {
                             asked.countDown();
                             released.await();
                         }));
-        announce("b", Map.of());
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < 2 * connections; i++) {
-                threads.execute(this::ask);
-            }
-            asked.await();
-            for (int i = 0; i < 20; i++) {
-                assertThat(ask()).isEqualTo("a");
-            }
-            released.countDown();
+        for (int i = 0; i < 2 * connections; i++) {
+            threads.execute(() -> ask("GET"));
         }
+        asked.await();
+        for (int i = 0; i < 20; i++) {
+            assertThat(ask("GET")).isEqualTo("a");
+        }
+        released.countDown();
+        threads.close();
     }
 
     /**
@@ -236,17 +155,17 @@ class LiveRegistryTest {
      * and closes its connection.
      */
     @Test
-    void aSuspectIsTheLastResortAndKeepsItsConnections() {
+    void aSuspectIsTheLastResortAndKeepsItsConnections() throws IOException {
         join("a");
         join("b");
         awaitAnswers("POST", "a", "b");
-        announce("a", Map.of("status", "suspect"));
+        announce("a", "suspect");
         awaitAnswers("POST", "b");
         leave("b");
         awaitAnswers("POST", "a");
-        announce("a", Map.of());
+        announce("a", "");
         join("c");
         awaitAnswers("POST", "a", "c");
-        assertThat(nodes.get("a").connections()).isEqualTo(1);
+        assertThat(node("a").connections()).isEqualTo(1);
     }
 }

@@ -1,7 +1,7 @@
 package io.doudou.http.client;
 
-import static io.doudou.http.client.NodeClients.body;
 import static io.doudou.http.client.NodeClients.later;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,26 +11,17 @@ import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
-import io.doudou.http.loop.Engine;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeResponse.Shape;
 import io.doudou.option.Settings;
-import io.doudou.registry.Node;
-import io.doudou.registry.Registry;
-import io.doudou.registry.Service;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,41 +31,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * node that accepts connections and never responds.
  */
 @Timeout(60)
-class LostNodeTest {
+class LostNodeTest extends RegisteredNodesTest {
 
-    private final Registry registry = Registry.inMemory();
-    private final Engine engine = Engine.start();
-    private final Map<String, RawNode> nodes = new HashMap<>();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Clients clients = NodeClients.finding(Settings.none(), engine, registry);
-
-    @AfterEach
-    void close() {
-        clients.close();
-        registry.close();
-        nodes.values().forEach(RawNode::close);
-        threads.close();
-        engine.close();
-    }
-
-    private void join(String name, RawNode node) {
-        nodes.put(name, node);
-        announce(name, "");
-    }
-
-    private void announce(String name, String status) {
-        var metadata = status.isEmpty() ? Map.<String, String>of() : Map.of("status", status);
-        var node = new Node(name, nodes.get(name).address(), metadata);
-        registry.register(Service.of("usersvc", List.of(node)));
-    }
-
-    private void leave(String name) {
-        var node = new Node(name, nodes.get(name).address(), Map.of());
-        registry.deregister(Service.of("usersvc", List.of(node)));
-    }
-
-    private static RawNode answering(String name) throws IOException {
-        return RawNode.saying(RawNode.ok(name));
+    LostNodeTest() {
+        super(Settings.none());
     }
 
     /** A node that receives requests and never responds. */
@@ -88,14 +48,8 @@ class LostNodeTest {
                 });
     }
 
-    private String ask(String method) {
-        var request = Call.of(method, method, "/user").outgoing();
-        return body(clients.client("usersvc").send(request, later(), Shape.WHOLE));
-    }
-
     private ServiceException failure(Future<String> call) {
-        var failure =
-                catchThrowableOfType(java.util.concurrent.ExecutionException.class, call::get);
+        var failure = catchThrowableOfType(ExecutionException.class, call::get);
         return (ServiceException) failure.getCause();
     }
 
@@ -103,7 +57,7 @@ class LostNodeTest {
     void repeatableCallsLeaveANodeThatHasStoppedAndNoOtherCallGoesThere() throws Exception {
         var asked = new Semaphore(0);
         join("stopped", stopped(asked));
-        join("b", answering("b"));
+        join("b");
         var calls = new ArrayList<Future<String>>();
         for (int i = 0; i < 50; i++) {
             calls.add(threads.submit(() -> ask("GET")));
@@ -137,7 +91,7 @@ class LostNodeTest {
         var call = threads.submit(() -> ask("GET"));
         probed.await();
         assertThat(call.get()).isEqualTo("slow");
-        assertThat(nodes.get("slow").connections()).isEqualTo(2);
+        assertThat(node("slow").connections()).isEqualTo(2);
     }
 
     @Test
@@ -147,16 +101,16 @@ class LostNodeTest {
         var post = threads.submit(() -> ask("POST"));
         var get = threads.submit(() -> ask("GET"));
         asked.acquire(2);
-        join("b", answering("b"));
+        join("b");
         announce("a", "dead");
 
         assertThat(failure(post))
                 .isInstanceOf(Unknown.class)
-                .hasMessageContaining("POST of usersvc at " + nodes.get("a").address())
+                .hasMessageContaining("POST of usersvc at " + node("a").address())
                 .hasMessageContaining("the registry says that the node is dead")
                 .hasMessageContaining("the call may have been carried out")
                 .returns("usersvc", ServiceException::service)
-                .returns(nodes.get("a").address(), ServiceException::node);
+                .returns(node("a").address(), ServiceException::node);
         assertThat(get.get()).isEqualTo("b");
     }
 
@@ -176,7 +130,7 @@ class LostNodeTest {
         var post = threads.submit(() -> ask("POST"));
         var get = threads.submit(() -> ask("GET"));
         asked.acquire(2);
-        join("b", answering("b"));
+        join("b");
         announce("a", "suspect");
 
         assertThat(get.get()).isEqualTo("b");
@@ -216,11 +170,9 @@ class LostNodeTest {
                         }));
         var post = threads.submit(() -> ask("POST"));
         asked.acquire();
-        join("b", answering("b"));
+        join("b");
         leave("a");
-        while (!ask("POST").equals("b")) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> ask("POST").equals("b"));
         finished.countDown();
         assertThat(post.get()).isEqualTo("a");
     }
@@ -240,7 +192,7 @@ class LostNodeTest {
         var response = clients.client("usersvc").send(request, later(), Shape.STREAM);
         try (var stream = ((NodeResponse.Flow) response.content()).stream()) {
             assertThat(stream.readNBytes(4)).asString().isEqualTo("four");
-            join("b", answering("b"));
+            join("b");
             announce("a", "dead");
             assertThatThrownBy(stream::read)
                     .isInstanceOf(IOException.class)

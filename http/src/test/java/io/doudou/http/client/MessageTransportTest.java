@@ -9,7 +9,7 @@ import io.doudou.http.socket.MessageTransport;
 import io.doudou.registry.Sighting.Status;
 import io.doudou.transport.Transport;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,12 +20,7 @@ import java.util.concurrent.FutureTask;
 @Timeout(60)
 class MessageTransportTest {
 
-    private final Transport transport = Transport.inMemory(NodeClients.TICKER);
-
-    @AfterEach
-    void close() {
-        transport.close();
-    }
+    @AutoClose private final Transport transport = Transport.inMemory(NodeClients.TICKER);
 
     @Test
     void callsToADeadNodeAreGivenUpAtOnceAndLeaveNoInterrupt() throws Exception {

@@ -1,6 +1,5 @@
 package io.doudou.http.client;
 
-import io.doudou.codec.binary.Encodings;
 import io.doudou.http.Call;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.Outgoing;
@@ -16,13 +15,10 @@ import io.doudou.http.socket.NodeConnections;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.option.Durations;
-import io.doudou.option.Settings;
-import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Random;
 
 /** Clients of the nodes in a test class, on one engine, with requests and time limits. */
 final class NodeClients implements AutoCloseable {
@@ -53,18 +49,6 @@ final class NodeClients implements AutoCloseable {
                 answerBytesMax,
                 ClientOptions.ANSWER_MAX.key(),
                 Lifetime.ENDLESS);
-    }
-
-    /** The clients of a program that finds nodes in a registry. */
-    static Clients finding(Settings settings, Engine engine, Registry registry) {
-        return new Clients(
-                settings,
-                engine,
-                registry,
-                CallProtocols.PLAIN,
-                Encodings.standard(),
-                new Random(1),
-                TICKER);
     }
 
     Engine engine() {

@@ -169,9 +169,7 @@ class PeersTest {
                 .returns("a", Node::id)
                 .returns(Map.of("status", "suspect"), Node::metadata);
         ticker.advance(Peers.LOST_MAX);
-        while (!peers.current().nodes().isEmpty()) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> peers.current().nodes().isEmpty());
     }
 
     @Test
@@ -181,9 +179,7 @@ class PeersTest {
         leave("a");
         ticker.awaitSleepers(1);
         join("a");
-        while (!peers.current().nodes().getFirst().metadata().isEmpty()) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> peers.current().nodes().getFirst().metadata().isEmpty());
         ticker.advance(Peers.LOST_MAX);
         assertThat(peers.current().nodes()).hasSize(1);
         assertThat(met).containsExactly("a");
@@ -197,9 +193,7 @@ class PeersTest {
             telling.register(service);
             assertThat(known.current().nodes()).hasSize(1);
             telling.deregister(service);
-            while (!known.current().nodes().isEmpty()) {
-                Thread.onSpinWait();
-            }
+            eventually(() -> known.current().nodes().isEmpty());
         }
     }
 

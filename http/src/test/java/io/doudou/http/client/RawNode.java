@@ -1,5 +1,6 @@
 package io.doudou.http.client;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,25 +50,31 @@ public final class RawNode implements AutoCloseable {
 
     /** A node that answers every request with the same bytes. */
     public static RawNode saying(String answer) throws IOException {
+        return saying(answer, request -> {});
+    }
+
+    /** A node that passes every request to the test, and then answers it with the same bytes. */
+    public static RawNode saying(String answer, Consumer<Heard> heard) throws IOException {
         return new RawNode(
                 line -> {
-                    while (line.request() != null) {
+                    for (var next = line.request(); next != null; next = line.request()) {
+                        heard.accept(next);
                         line.say(answer);
                     }
                 });
     }
 
-    /** Responds to the first request of each connection, and passes it to the test. */
-    static RawNode hearing(Consumer<Heard> heard) throws IOException {
+    /** A node that answers the first request of each connection, and closes it. */
+    public static RawNode sayingOnce(String answer) throws IOException {
         return new RawNode(
                 line -> {
-                    heard.accept(line.request());
-                    line.say(ok("{}"));
+                    line.request();
+                    line.say(answer);
                 });
     }
 
     /** Receives requests, reports them, and sends no response. */
-    static RawNode silent(CountDownLatch asked) throws IOException {
+    public static RawNode silent(CountDownLatch asked) throws IOException {
         return new RawNode(
                 line -> {
                     line.request();
@@ -147,7 +154,7 @@ public final class RawNode implements AutoCloseable {
 
         Line(Socket socket) throws IOException {
             this.socket = socket;
-            this.in = new java.io.BufferedInputStream(socket.getInputStream());
+            this.in = new BufferedInputStream(socket.getInputStream());
             this.out = socket.getOutputStream();
         }
 

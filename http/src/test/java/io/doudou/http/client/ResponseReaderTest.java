@@ -1,5 +1,7 @@
 package io.doudou.http.client;
 
+import static io.doudou.http.Codecs.INT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,9 +28,6 @@ import java.time.Instant;
 import java.util.List;
 
 class ResponseReaderTest {
-
-    private static final JsonCodec<Integer> INT =
-            JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
 
     private static NodeResponse answer(int status, String type, String body) {
         return new NodeResponse(

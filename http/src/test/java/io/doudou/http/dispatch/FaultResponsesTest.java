@@ -10,7 +10,7 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -23,12 +23,7 @@ class FaultResponsesTest {
 
     private static final String ID = "request-of-fault-responses-test";
 
-    private final LogLines log = new LogLines(FaultResponses.class);
-
-    @AfterEach
-    void close() {
-        log.close();
-    }
+    @AutoClose private final LogLines log = new LogLines(FaultResponses.class);
 
     private List<String> logged(Throwable failure) {
         new FaultResponses(504).response(failure, "/shop", ID);

@@ -1,5 +1,6 @@
 package io.doudou.http.server;
 
+import static io.doudou.http.server.RunningServer.download;
 import static io.doudou.http.server.RunningServer.onGet;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,10 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.http.Response;
 import io.doudou.http.dispatch.FaultResponses;
-import io.doudou.service.Download;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ class BrokenResponsesTest {
     /** More than is sent at once. */
     private static final int SIZE = 100_000;
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     /** The ways in which a body can fail, each with its log message. */
     enum Flaw {
@@ -67,11 +67,6 @@ class BrokenResponsesTest {
                         onGet("/empty", r -> empty()));
     }
 
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
     private static Response sized(String path) {
         var flaw = Flaw.valueOf(path.substring(path.lastIndexOf('/') + 1));
         return download(OptionalLong.of(SIZE), flaw.body());
@@ -83,10 +78,6 @@ class BrokenResponsesTest {
 
     private static Response empty() {
         return download(OptionalLong.of(0), new ByteArrayInputStream(new byte[1]));
-    }
-
-    private static Response download(OptionalLong size, InputStream body) {
-        return Response.download(new Download("x", "application/octet-stream", size, body));
     }
 
     private static InputStream failing(Throwable failure) {

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /** More CPU-bound handlers than cores, running beside ordinary handlers. */
@@ -31,7 +29,6 @@ class ComputingHandlersTest {
 
     private final CountDownLatch computing = new CountDownLatch(COMPUTING);
     private final CountDownLatch reply = new CountDownLatch(1);
-    private final List<RawClient> clients = new ArrayList<>();
     private volatile boolean isOver;
     private RunningServer server;
 
@@ -46,11 +43,9 @@ class ComputingHandlersTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         isOver = true;
-        for (var client : clients) {
-            client.close();
-        }
+
         server.close();
     }
 
@@ -69,12 +64,12 @@ class ComputingHandlersTest {
 
     @Test
     void otherRequestsAreServedAndBlockedHandlersContinue() throws Exception {
-        var waiting = client().send("GET /ask HTTP/1.1\r\nHost: x\r\n\r\n");
-        assertThat(client().get("/quick").status()).isEqualTo(204);
+        var waiting = server.connect().send("GET /ask HTTP/1.1\r\nHost: x\r\n\r\n");
+        assertThat(server.connect().get("/quick").status()).isEqualTo(204);
         computeOnAllCores();
 
         for (int i = 0; i < 20; i++) {
-            assertThat(client().get("/quick").status()).isEqualTo(204);
+            assertThat(server.connect().get("/quick").status()).isEqualTo(204);
         }
         reply.countDown();
         assertThat(waiting.answer().status()).isEqualTo(204);
@@ -82,7 +77,7 @@ class ComputingHandlersTest {
 
     private void computeOnAllCores() throws Exception {
         for (int i = 0; i < COMPUTING; i++) {
-            client().send("GET /compute HTTP/1.1\r\nHost: x\r\n\r\n");
+            computeOn(server);
         }
         computing.await();
     }
@@ -97,7 +92,7 @@ class ComputingHandlersTest {
 
     @Test
     void theTimeLimitOfAHandlerThatComputesEndsAllTheSame() throws Exception {
-        var client = client();
+        var client = server.connect();
         client.send("GET /compute HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 100\r\n\r\n");
         assertThat(client.answer().status()).isEqualTo(504);
         assertThat(client.get("/quick").status()).isEqualTo(204);
@@ -114,7 +109,7 @@ class ComputingHandlersTest {
             while (status != 503) {
                 computeOn(small);
                 var client = small.connect();
-                clients.add(client);
+
                 client.send("GET /quick HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
                 status = client.answer().status();
             }
@@ -156,14 +151,6 @@ class ComputingHandlersTest {
     }
 
     private void computeOn(RunningServer other) throws IOException {
-        var client = other.connect();
-        clients.add(client);
-        client.send("GET /compute HTTP/1.1\r\nHost: x\r\n\r\n");
-    }
-
-    private RawClient client() throws IOException {
-        var client = server.connect();
-        clients.add(client);
-        return client;
+        other.connect().send("GET /compute HTTP/1.1\r\nHost: x\r\n\r\n");
     }
 }

@@ -1,6 +1,7 @@
 package io.doudou.http.server;
 
 import static io.doudou.http.server.RunningServer.onGet;
+import static io.doudou.http.server.RunningServer.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +10,6 @@ import io.doudou.http.Response;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -21,10 +21,6 @@ class DirectResponsesTest {
     private final Semaphore begun = new Semaphore(0);
     private final Semaphore mayEnd = new Semaphore(0);
     private final Semaphore ended = new Semaphore(0);
-
-    private static Response text(String text) {
-        return Response.of(200, "text/plain", text.getBytes(StandardCharsets.UTF_8));
-    }
 
     @Test
     void aRequestThatArrivesWhileAHandlerRunsIsServedNext() throws Exception {

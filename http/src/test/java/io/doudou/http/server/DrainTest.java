@@ -1,13 +1,14 @@
 package io.doudou.http.server;
 
 import static io.doudou.http.server.RunningServer.onGet;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.http.HttpOptions;
-import io.doudou.http.Response;
 import io.doudou.http.Route;
+import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 class DrainTest {
@@ -33,17 +33,6 @@ class DrainTest {
                         return RunningServer.text("done");
                     });
 
-    private static CompletableFuture<Boolean> drain(RunningServer server, Duration grace) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return server.server.drain(grace);
-                    } catch (InterruptedException interrupted) {
-                        throw new IllegalStateException(interrupted);
-                    }
-                });
-    }
-
     @Test
     @DisplayName("spec 20.25: a running request finishes, new connections are refused")
     void runningRequestsFinish() throws Exception {
@@ -53,7 +42,7 @@ class DrainTest {
             idle.get("/nowhere");
             busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
             running.await();
-            var drained = drain(server, Duration.ofSeconds(10));
+            var drained = server.drain(Duration.ofSeconds(10));
             assertThat(idle.isDismissed()).isTrue();
             assertThatThrownBy(server::connect).isInstanceOf(IOException.class);
             go.countDown();
@@ -75,10 +64,8 @@ class DrainTest {
             server.server.retire();
             try (var fresh = server.connect();
                     var unused = server.connect()) {
-                var drained = drain(server, Duration.ofSeconds(10));
-                while (!isRefused(server)) {
-                    Thread.onSpinWait();
-                }
+                var drained = server.drain(Duration.ofSeconds(10));
+                eventually(() -> isRefused(server));
                 assertThat(fresh.get("/hello").text()).isEqualTo("hello");
                 assertThat(unused.isDismissed()).isTrue();
                 go.countDown();
@@ -97,26 +84,15 @@ class DrainTest {
 
     @Test
     void unfinishedHandlersAreInterruptedAfterTheGracePeriod() throws Exception {
-        var interrupted = new CompletableFuture<Boolean>();
-        var stuck =
-                onGet(
-                        "/stuck",
-                        request -> {
-                            running.countDown();
-                            try {
-                                go.await();
-                            } catch (InterruptedException end) {
-                                interrupted.complete(true);
-                            }
-                            return Response.noContent();
-                        });
+        var handler = new StuckHandler();
+        var stuck = onGet("/stuck", handler::respondLate);
         try (var server = RunningServer.of(stuck);
                 var client = server.connect()) {
             client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
-            running.await();
-            assertThat(drain(server, Duration.ofMillis(50)).get()).isFalse();
+            handler.awaitEntry();
+            assertThat(server.drain(Duration.ofMillis(50)).get()).isFalse();
             server.server.close();
-            assertThat(interrupted.get()).isTrue();
+            handler.awaitInterrupt();
             assertThat(client.isClosed()).isTrue();
         }
     }
@@ -143,22 +119,15 @@ class DrainTest {
     }
 
     @Test
-    @DisplayName("issue: 5,000 idle connections")
     void fiveThousandIdleConnectionsDoNotDisturbOtherClients() throws IOException {
         var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var idle = new ArrayList<RawClient>();
         try (var server = RunningServer.of(hello)) {
-            try {
-                for (int i = 0; i < 5000; i++) {
-                    idle.add(server.connect());
-                }
-                assertThat(idle.getFirst().get("/hello").text()).isEqualTo("hello");
-                assertThat(idle.getLast().get("/hello").text()).isEqualTo("hello");
-            } finally {
-                for (var client : idle) {
-                    client.close();
-                }
+            for (int i = 0; i < 5000; i++) {
+                idle.add(server.connect());
             }
+            assertThat(idle.getFirst().get("/hello").text()).isEqualTo("hello");
+            assertThat(idle.getLast().get("/hello").text()).isEqualTo("hello");
         }
     }
 
@@ -166,21 +135,13 @@ class DrainTest {
     void connectionsAboveTheLimitAreClosed() throws IOException {
         var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var settings = Settings.none().with(HttpOptions.CONNECTIONS_MAX, 2);
-        var open = new ArrayList<RawClient>();
+
         try (var server = RunningServer.of(settings, hello)) {
-            try {
-                var closed = 0;
-                for (int i = 0; i < 20; i++) {
-                    var client = server.connect();
-                    open.add(client);
-                    closed += answers(client) ? 0 : 1;
-                }
-                assertThat(closed).isGreaterThan(10);
-            } finally {
-                for (var client : open) {
-                    client.close();
-                }
+            var closed = 0;
+            for (int i = 0; i < 20; i++) {
+                closed += answers(server.connect()) ? 0 : 1;
             }
+            assertThat(closed).isGreaterThan(10);
         }
     }
 

@@ -12,10 +12,11 @@ import io.doudou.call.CallScope;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
 import io.doudou.service.Download;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class FiltersTest {
 
     private static final String LONG_TEXT = "all work and no play ".repeat(1000);
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -49,11 +50,6 @@ class FiltersTest {
                         onGet("/long", r -> RunningServer.text(LONG_TEXT)),
                         onGet("/short", r -> RunningServer.text("short")),
                         onGet("/stream", FiltersTest::stream));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     private static Response scope(Request request) {
@@ -254,40 +250,22 @@ class FiltersTest {
     }
 
     @Test
-    void aHandlerThatTimesOutIsInterruptedAndTheClientGets504() throws IOException {
+    void aHandlerThatTimesOutIsInterruptedAndTheClientGets504() throws Exception {
         var settings = Settings.none().with(HttpOptions.REQUEST_TIMEOUT, Duration.ofMillis(100));
-        var interrupted = new java.util.concurrent.CompletableFuture<Boolean>();
-        var stuck =
-                onGet(
-                        "/stuck",
-                        request -> {
-                            try {
-                                new java.util.concurrent.CountDownLatch(1).await();
-                            } finally {
-                                interrupted.complete(true);
-                            }
-                            return Response.noContent();
-                        });
-        try (var hasty = RunningServer.of(settings, stuck);
+        var stuck = new StuckHandler();
+        try (var hasty = RunningServer.of(settings, onGet("/stuck", stuck));
                 var client = hasty.connect()) {
             var answer = client.get("/stuck");
             assertThat(answer.status()).isEqualTo(504);
             assertThat(answer.text()).contains(answer.header("x-request-id"));
-            assertThat(interrupted.join()).isTrue();
+            stuck.awaitInterrupt();
             assertThat(client.get("/nowhere").status()).isEqualTo(404);
         }
     }
 
     @Test
     void theCallerMayShortenItsDeadline() throws IOException {
-        var stuck =
-                onGet(
-                        "/stuck",
-                        request -> {
-                            new java.util.concurrent.CountDownLatch(1).await();
-                            return Response.noContent();
-                        });
-        try (var patient = RunningServer.of(stuck);
+        try (var patient = RunningServer.of(onGet("/stuck", new StuckHandler()));
                 var client = patient.connect()) {
             client.send("GET /stuck HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
             assertThat(client.answer().status()).isEqualTo(504);

@@ -13,7 +13,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class ForeignFormsTest {
         GREEN
     }
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -45,11 +45,6 @@ class ForeignFormsTest {
                         onPost("/upload", ForeignFormsTest::search).consuming(MediaType.MULTIPART),
                         onGet("/mine", ForeignFormsTest::login),
                         onPost("/raw", ForeignFormsTest::length).consuming(MediaType.JSON));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     private static Response search(Request request) {

@@ -1,5 +1,6 @@
 package io.doudou.http.server;
 
+import static io.doudou.http.server.RunningServer.download;
 import static io.doudou.http.server.RunningServer.onGet;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.option.Settings;
-import io.doudou.service.Download;
 
 import org.junit.jupiter.api.Test;
 
@@ -62,10 +62,6 @@ class FramingTest {
                 }
             }
         }
-    }
-
-    private static Response download(OptionalLong size, InputStream stream) {
-        return Response.download(new Download("x", "application/octet-stream", size, stream));
     }
 
     private static int size(Request request) {

@@ -5,14 +5,11 @@ import static io.doudou.http.server.RunningServer.onPost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Body;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
-import io.doudou.http.Request;
-import io.doudou.http.Response;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -28,7 +25,11 @@ class HostileHttp1Test {
 
     private static final String GOOD = "GET /hello HTTP/1.1\r\nHost: x\r\n\r\n";
 
-    private static RunningServer server;
+    /** The beginning of a head. */
+    private static final String POST =
+            "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
+
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -42,17 +43,7 @@ class HostileHttp1Test {
                 RunningServer.of(
                         settings,
                         onGet("/hello", r -> RunningServer.text("hello")),
-                        onPost("/echo", HostileHttp1Test::echo).consuming(MediaType.JSON));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
-    private static Response echo(Request request) {
-        var body = (Body.Bytes) request.body();
-        return Response.of(200, "application/json", body.content());
+                        onPost("/echo", RunningServer::echo).consuming(MediaType.JSON));
     }
 
     /** Sends a request and another one behind it; the second must not be looked at. */
@@ -91,20 +82,18 @@ class HostileHttp1Test {
 
     @Test
     void onlyPlainChunkedIsUnderstood() throws IOException {
-        var start = "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
         var body = "\r\n1\r\n1\r\n0\r\n\r\n";
-        assertRefused(start + "Transfer-Encoding: gzip, chunked\r\n" + body, 501);
-        assertRefused(start + "Transfer-Encoding: chunked, chunked\r\n" + body, 501);
+        assertRefused(POST + "Transfer-Encoding: gzip, chunked\r\n" + body, 501);
+        assertRefused(POST + "Transfer-Encoding: chunked, chunked\r\n" + body, 501);
         assertRefused(
-                start + "Transfer-Encoding: chunked\r\nTransfer-Encoding: xchunked\r\n" + body,
-                400);
+                POST + "Transfer-Encoding: chunked\r\nTransfer-Encoding: xchunked\r\n" + body, 400);
         assertRefused(
-                start + "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked\r\n" + body, 400);
-        assertRefused(start + "Transfer-Encoding: identity\r\n" + body, 501);
-        assertRefused(start + "Transfer-Encoding: \u000bchunked\r\n" + body, 400);
-        assertRefused(start + "Transfer-Encoding : chunked\r\n" + body, 400);
-        assertRefused(start + "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n" + body, 400);
-        assertRefused(start + "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n" + body, 400);
+                POST + "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked\r\n" + body, 400);
+        assertRefused(POST + "Transfer-Encoding: identity\r\n" + body, 501);
+        assertRefused(POST + "Transfer-Encoding: \u000bchunked\r\n" + body, 400);
+        assertRefused(POST + "Transfer-Encoding : chunked\r\n" + body, 400);
+        assertRefused(POST + "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n" + body, 400);
+        assertRefused(POST + "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n" + body, 400);
         assertRefused(
                 "POST /echo HTTP/1.0\r\nHost: x\r\nTransfer-Encoding: chunked\r\n" + body, 400);
     }
@@ -112,14 +101,12 @@ class HostileHttp1Test {
     @ParameterizedTest
     @ValueSource(strings = {"-1", "+1", "1 1", "0x1", "1.0", "", "1,1", "99999999999999999999"})
     void aLengthIsAPlainNumber(String length) throws IOException {
-        var head = "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
-        assertRefused(head + "Content-Length: " + length + "\r\n\r\n1", 400);
+        assertRefused(POST + "Content-Length: " + length + "\r\n\r\n1", 400);
     }
 
     @Test
     void aLengthIsGivenOnce() throws IOException {
-        var head = "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
-        assertRefused(head + "Content-Length: 1\r\nContent-Length: 1\r\n\r\n1", 400);
+        assertRefused(POST + "Content-Length: 1\r\nContent-Length: 1\r\n\r\n1", 400);
     }
 
     @ParameterizedTest
@@ -138,15 +125,14 @@ class HostileHttp1Test {
                 "0\r\nno trailer\r\n\r\n",
             })
     void aBrokenChunkIsRefused(String chunks) throws IOException {
-        var head = "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
-        assertRefused(head + "Transfer-Encoding: chunked\r\n\r\n" + chunks, 400);
+        assertRefused(POST + "Transfer-Encoding: chunked\r\n\r\n" + chunks, 400);
     }
 
     @Test
     void goodChunksWithExtensionsAndTrailersAreRead() throws IOException {
         try (var client = server.connect()) {
             client.send(
-                    "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                    POST
                             + "Transfer-Encoding: Chunked\r\n\r\n"
                             + "A;x=y\r\n[1, 2, 3, \r\n02\r\n4]\r\n0\r\nX-Sum: 1\r\n\r\n");
             assertThat(client.answer().text()).isEqualTo("[1, 2, 3, 4]");
@@ -254,9 +240,7 @@ class HostileHttp1Test {
 
     @Test
     void aBodyAboveTheLimitIsRefusedBeforeItIsSent() throws IOException {
-        var head =
-                "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Expect: 100-continue\r\nContent-Length: ";
+        var head = POST + "Expect: 100-continue\r\nContent-Length: ";
         try (var client = server.connect()) {
             var answer = client.send(head + "1001\r\n\r\n").answer();
             assertThat(answer.status()).isEqualTo(413);
@@ -287,9 +271,7 @@ class HostileHttp1Test {
 
     @Test
     void aChunkedBodyAboveTheLimitIsRefused() throws IOException {
-        var head =
-                "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n";
+        var head = POST + "Transfer-Encoding: chunked\r\n\r\n";
         var chunk = "100\r\n" + "1".repeat(256) + "\r\n";
         assertRefused(head + chunk.repeat(4), 413);
     }
@@ -316,9 +298,7 @@ class HostileHttp1Test {
     @Test
     void pipelinedRequestsAreAnsweredInOrder() throws IOException {
         try (var client = server.connect()) {
-            var post =
-                    "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                            + "Content-Length: 1\r\n\r\n";
+            var post = POST + "Content-Length: 1\r\n\r\n";
             var all = new StringBuilder();
             for (int i = 0; i < 100; i++) {
                 all.append(post).append(i % 10).append(GOOD);
@@ -360,16 +340,14 @@ class HostileHttp1Test {
                         .with(HttpOptions.HEADER_TIMEOUT, brief)
                         .with(HttpOptions.READ_TIMEOUT, brief)
                         .with(HttpOptions.IDLE_TIMEOUT, brief);
-        var echo = onPost("/echo", HostileHttp1Test::echo);
+        var echo = onPost("/echo", RunningServer::echo);
         try (var hasty = RunningServer.of(settings, echo.consuming(MediaType.JSON));
                 var silent = hasty.connect();
                 var slow = hasty.connect();
                 var half = hasty.connect();
                 var idle = hasty.connect()) {
             slow.send("GET /hello HT");
-            half.send(
-                    "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                            + "Content-Length: 10\r\n\r\n12");
+            half.send(POST + "Content-Length: 10\r\n\r\n12");
             idle.get("/nowhere");
             assertThat(silent.isDismissed()).isTrue();
             assertThat(slow.answer().status()).isEqualTo(408);
@@ -384,15 +362,11 @@ class HostileHttp1Test {
     void aBodyMustArriveInTimeAsAWhole() throws IOException {
         // Longer than any pause between two bytes, and shorter than all of them take.
         var settings = Settings.none().with(HttpOptions.READ_TIMEOUT, Duration.ofMillis(500));
-        var echo = onPost("/echo", HostileHttp1Test::echo);
+        var echo = onPost("/echo", RunningServer::echo);
         var length = 1_000_000;
         try (var hasty = RunningServer.of(settings, echo.consuming(MediaType.JSON));
                 var client = hasty.connect()) {
-            client.send(
-                    "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                            + "Content-Length: "
-                            + length
-                            + "\r\n\r\n");
+            client.send(POST + "Content-Length: " + length + "\r\n\r\n");
             for (int i = 0; i < length && client.in().available() == 0; i++) {
                 client.send("1");
             }

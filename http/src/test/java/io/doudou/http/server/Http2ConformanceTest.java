@@ -3,12 +3,11 @@ package io.doudou.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.Handler;
-import io.doudou.http.HttpOptions;
+import io.doudou.http.NodeKeys;
 import io.doudou.option.Settings;
-import io.doudou.testkit.Certificate;
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,29 +59,15 @@ class Http2ConformanceTest {
     @TempDir static Path folder;
 
     // Both runs are concurrent, because they mostly wait.
-    private static Run plain;
-    private static Run secure;
+    @AutoClose private static Run plain;
+    @AutoClose private static Run secure;
 
     @BeforeAll
     static void start() throws Exception {
         var suite = RequiredTool.go("h2spec").require();
-        var proof = Certificate.make(folder, "ip:127.0.0.1");
-        var tls =
-                Settings.none()
-                        .with(HttpOptions.TLS_CERTIFICATE, proof.certificate().toString())
-                        .with(HttpOptions.TLS_KEY, proof.key().toString());
-        plain = Run.start(suite, Settings.none(), "plain.xml");
-        secure = Run.start(suite, tls, "secure.xml", "--tls", "--insecure");
-    }
 
-    @AfterAll
-    static void stop() {
-        if (plain != null) {
-            plain.close();
-        }
-        if (secure != null) {
-            secure.close();
-        }
+        plain = Run.start(suite, Settings.none(), "plain.xml");
+        secure = Run.start(suite, NodeKeys.local().settings(), "secure.xml", "--tls", "--insecure");
     }
 
     @Test

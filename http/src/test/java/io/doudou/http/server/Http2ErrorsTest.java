@@ -3,14 +3,12 @@ package io.doudou.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.MediaType;
-import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.loop.Http2Causes;
-import io.doudou.service.Download;
 import io.doudou.testkit.LogLines;
 import io.netty.handler.codec.http2.Http2Error;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +26,7 @@ import java.util.OptionalLong;
  */
 class Http2ErrorsTest {
 
-    private static final String[] POST = {
-        ":method", "POST", ":path", "/count", ":scheme", "http", ":authority", "x"
-    };
-
-    private RunningServer server;
+    @AutoClose private RunningServer server;
     private RawHttp2 client;
 
     @BeforeEach
@@ -41,15 +35,9 @@ class Http2ErrorsTest {
                 RunningServer.of(
                         route("Hello", "GET", "/hello"),
                         route("Count", "POST", "/count").consuming(MediaType.OCTETS),
-                        broken("Short", "/short", new ByteArrayInputStream(new byte[5])),
-                        broken("Failing", "/failing", failing()));
-        client = new RawHttp2(server.server.port());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        client.close();
-        server.close();
+                        broken("/short", new ByteArrayInputStream(new byte[5])),
+                        broken("/failing", failing()));
+        client = server.connectHttp2();
     }
 
     private static Route route(String name, String method, String path) {
@@ -57,11 +45,9 @@ class Http2ErrorsTest {
     }
 
     /** A download so large that its headers are sent before the server notices the failure. */
-    private static Route broken(String name, String path, InputStream body) {
-        var size = OptionalLong.of(100_000);
-        var file = new Download("x", "application/octet-stream", size, body);
-        return Route.of(name, "GET", path, request -> Response.download(file))
-                .producing(MediaType.ANY);
+    private static Route broken(String path, InputStream body) {
+        return RunningServer.onGet(
+                path, _ -> RunningServer.download(OptionalLong.of(100_000), body));
     }
 
     private static InputStream failing() {
@@ -73,10 +59,6 @@ class Http2ErrorsTest {
         };
     }
 
-    private void get(int stream, String path) throws IOException {
-        client.get(stream, path);
-    }
-
     private void frame(int type, int flags, int stream, String hex) throws IOException {
         client.frame(type, flags, stream, HexFormat.of().parseHex(hex));
     }
@@ -86,7 +68,7 @@ class Http2ErrorsTest {
         var reset = client.next(RawHttp2.RST_STREAM);
         assertThat(reset.stream()).isEqualTo(stream);
         assertThat(reset.code()).isEqualTo(error.code());
-        get(stream + 2, "/hello");
+        client.get(stream + 2, "/hello");
         assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("hello");
     }
 
@@ -126,15 +108,8 @@ class Http2ErrorsTest {
     })
     void aStreamIsResetWithTheErrorOfItsClient(String mistake, String frame, Http2Error error)
             throws IOException {
-        var head = new String[POST.length + 4];
-        System.arraycopy(POST, 0, head, 0, POST.length);
-        System.arraycopy(
-                new String[] {"content-type", "application/octet-stream", "content-length", "4"},
-                0,
-                head,
-                POST.length,
-                4);
-        client.request(1, 0, head);
+        client.post(
+                1, 0, "/count", "content-type", "application/octet-stream", "content-length", "4");
         var parts = frame.split(" ");
         var hex = parts[2].equals("''") ? "" : parts[2];
         frame(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), 1, hex);
@@ -149,41 +124,41 @@ class Http2ErrorsTest {
 
     @Test
     void framesAfterTheEndOfARequestResetItsStream() throws IOException {
-        get(1, "/hello");
+        client.get(1, "/hello");
         frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, "00");
         expectReset(1, Http2Error.STREAM_CLOSED);
-        get(5, "/hello");
+        client.get(5, "/hello");
         client.request(5, RawHttp2.END_STREAM, "x-sum", "1");
         expectReset(5, Http2Error.STREAM_CLOSED);
     }
 
     @Test
     void aRequestWithANumberThatWasSkippedEndsTheConnection() throws IOException {
-        get(1, "/hello");
-        get(5, "/hello");
-        get(3, "/hello");
+        client.get(1, "/hello");
+        client.get(5, "/hello");
+        client.get(3, "/hello");
         expectEnd(Http2Error.PROTOCOL_ERROR);
     }
 
     @Test
     void trailersBehindAnEarlyResponseAreNoSecondRequest() throws IOException {
-        client.request(1, 0, POST);
+        client.post(1, 0, "/count");
         assertThat(client.next(RawHttp2.DATA).text()).contains("content-type");
         client.request(1, RawHttp2.END_STREAM, "x-sum", "1");
-        get(3, "/hello");
+        client.get(3, "/hello");
         assertThat(client.next(RawHttp2.HEADERS).stream()).isEqualTo(3);
     }
 
     @Test
     void onlyOptionsAsksForTheServerAsAWhole() throws IOException {
-        get(1, "*");
+        client.get(1, "*");
         assertThat(client.next(RawHttp2.DATA).text()).contains("request.malformed");
     }
 
     @ParameterizedTest
     @CsvSource({"/short", "/failing"})
     void aResponseThatCannotBeCompletedIsReset(String path) throws IOException {
-        get(1, path);
+        client.get(1, path);
         expectReset(1, Http2Error.INTERNAL_ERROR);
     }
 
@@ -192,7 +167,7 @@ class Http2ErrorsTest {
     void aDefectIsAnErrorInTheLogAndEndsTheStream() throws IOException {
         try (var log = new LogLines(Http2Stream.class)) {
             server.server.answerWith(server.parts.with(null));
-            get(1, "/hello");
+            client.get(1, "/hello");
             assertThat(client.next(RawHttp2.RST_STREAM).code())
                     .isEqualTo(Http2Error.INTERNAL_ERROR.code());
             assertThat(log.with("SEVERE a response to 127.0.0.1 failed")).hasSize(1);
@@ -203,7 +178,7 @@ class Http2ErrorsTest {
     void aClientThatBreaksTheProtocolIsNoErrorInTheLog() throws IOException {
         try (var streams = new LogLines(Http2Stream.class);
                 var connections = new LogLines(Http2Causes.class)) {
-            get(1, "/hello");
+            client.get(1, "/hello");
             frame(RawHttp2.DATA, 0, 1, "00");
             expectReset(1, Http2Error.STREAM_CLOSED);
             frame(8, 0, 0, "00000000");

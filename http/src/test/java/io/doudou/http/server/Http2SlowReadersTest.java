@@ -20,18 +20,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The memory that the server needs for HTTP/2 clients that do not read its responses. */
 @Isolated("measures how much memory is used")
 class Http2SlowReadersTest {
-
-    private static final int PING = 6;
-    private static final int WINDOW_UPDATE = 8;
 
     /** The initial flow-control window of a stream, and the size of one frame. */
     private static final int WINDOW = (64 << 10) - 1;
@@ -49,25 +44,20 @@ class Http2SlowReadersTest {
 
     @Test
     void aStalledStreamHoldsAtMost16Kilobytes() throws IOException {
-        var clients = new ArrayList<RawHttp2>();
+
         try (var server = RunningServer.of(download())) {
             // The first clients also allocate shared memory, such as buffer pools.
-            stall(server, clients);
+            stall(server);
             var before = UsedMemory.onceSettled(produced);
-            stall(server, clients);
+            stall(server);
             var held = UsedMemory.onceSettled(produced) - before;
             assertThat(held / (CONNECTIONS * STREAMS)).isLessThan(16 << 10);
-        } finally {
-            for (var client : clients) {
-                client.close();
-            }
         }
     }
 
-    private static void stall(RunningServer server, List<RawHttp2> clients) throws IOException {
+    private static void stall(RunningServer server) throws IOException {
         for (int i = 0; i < CONNECTIONS; i++) {
-            var client = new RawHttp2(server.port());
-            clients.add(client);
+            var client = server.connectHttp2();
             windows(client, 10_000);
             open(client, 0, 1 << 30);
             getAll(client);
@@ -85,12 +75,8 @@ class Http2SlowReadersTest {
 
     private static void getAll(RawHttp2 client) throws IOException {
         for (int stream = 1; stream < 2 * STREAMS; stream += 2) {
-            get(client, stream);
+            client.get(stream, "/large");
         }
-    }
-
-    private static void get(RawHttp2 client, int stream) throws IOException {
-        client.get(stream, "/large");
     }
 
     @Test
@@ -98,7 +84,7 @@ class Http2SlowReadersTest {
         try (var server = RunningServer.of(download());
                 var client = new RawHttp2(server.port())) {
             windows(client, 0);
-            get(client, 1);
+            client.get(1, "/large");
             client.next(RawHttp2.HEADERS);
             var received = 0L;
             while (received < SIZE) {
@@ -116,7 +102,7 @@ class Http2SlowReadersTest {
 
     private static void open(RawHttp2 client, int stream, int bytes) throws IOException {
         var hex = HexFormat.of().toHexDigits(bytes);
-        client.frame(WINDOW_UPDATE, 0, stream, HexFormat.of().parseHex(hex));
+        client.frame(RawHttp2.WINDOW_UPDATE, 0, stream, HexFormat.of().parseHex(hex));
     }
 
     @Test
@@ -124,7 +110,7 @@ class Http2SlowReadersTest {
         var settings = Settings.none().with(HttpOptions.WRITE_TIMEOUT, Duration.ofMillis(200));
         try (var server = RunningServer.of(settings, download());
                 var client = new RawHttp2(server.port())) {
-            get(client, 1);
+            client.get(1, "/large");
             var reset = client.next(RawHttp2.RST_STREAM);
             assertThat(reset.code()).isEqualTo(Http2Error.CANCEL.code());
         }
@@ -179,7 +165,7 @@ class Http2SlowReadersTest {
                 upload(client, stream);
             }
             // The response to a later PING shows that everything has arrived.
-            client.frame(PING, 0, 0, new byte[8]).next(PING);
+            client.frame(RawHttp2.PING, 0, 0, new byte[8]).next(RawHttp2.PING);
             assertThat(server.parts.budget().taken()).isLessThan(bytesMax);
             waiting.countDown();
             var responses = "";

@@ -1,5 +1,6 @@
 package io.doudou.http.server;
 
+import static io.doudou.http.server.RunningServer.download;
 import static io.doudou.http.server.RunningServer.onGet;
 import static io.doudou.http.server.RunningServer.onPost;
 
@@ -9,17 +10,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.http.Body;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeKeys;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
+import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
-import io.doudou.service.Download;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,69 +29,42 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.IntStream;
-
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 
 /** Tests HTTP/2 with and without TLS, including hostile clients. */
 class Http2Test {
 
     private static final byte[] LARGE = new byte[3 << 20];
 
-    @TempDir static Path folder;
-
-    private static Settings tls;
-    private static RunningServer server;
-    private static HttpClient http2;
+    @AutoClose private static RunningServer server;
+    @AutoClose private static HttpClient http2;
 
     @BeforeAll
     static void start() throws Exception {
-        tls = certificate();
-        server = RunningServer.of(tls, routes());
+        server = RunningServer.of(NodeKeys.local().settings(), routes());
         http2 =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_2)
-                        .sslContext(trusting())
+                        .sslContext(NodeKeys.trusting(NodeKeys.local()))
                         .build();
-    }
-
-    @AfterAll
-    static void stop() {
-        http2.close();
-        server.close();
     }
 
     private static Route[] routes() {
         return new Route[] {
             onGet("/hello", r -> RunningServer.text("hello " + r.query())),
             onGet("/host", r -> RunningServer.text(r.headers().first("host").get())),
-            onPost("/echo", Http2Test::echo).consuming(MediaType.JSON),
+            onPost("/echo", RunningServer::echo).consuming(MediaType.JSON),
             onGet("/large", r -> Response.of(200, "x/y", LARGE)),
-            onGet("/stream", r -> stream()),
+            onGet("/stream", r -> download(OptionalLong.empty(), new ByteArrayInputStream(LARGE))),
             onPost("/count", Http2Test::count).consuming(MediaType.OCTETS),
         };
-    }
-
-    private static Response echo(Request request) {
-        return Response.of(200, "application/json", ((Body.Bytes) request.body()).content());
-    }
-
-    private static Response stream() {
-        return Response.download(
-                new Download("x", "x/y", OptionalLong.empty(), new ByteArrayInputStream(LARGE)));
     }
 
     private static Response count(Request request) throws IOException {
@@ -99,72 +73,9 @@ class Http2Test {
         }
     }
 
-    /** A key and certificate of the JDK's own tool, as PEM files. */
-    private static Settings certificate() throws Exception {
-        var store = folder.resolve("store.p12");
-        var tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var made =
-                new ProcessBuilder(
-                                tool,
-                                "-genkeypair",
-                                "-alias",
-                                "x",
-                                "-keyalg",
-                                "EC",
-                                "-dname",
-                                "CN=localhost",
-                                "-ext",
-                                "SAN=dns:localhost,ip:127.0.0.1",
-                                "-storepass",
-                                "secret",
-                                "-keystore",
-                                store.toString())
-                        .inheritIO()
-                        .start()
-                        .waitFor();
-        assertThat(made).isZero();
-        var keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
-        var certificate = folder.resolve("certificate.pem");
-        var key = folder.resolve("key.pem");
-        pem(certificate, "CERTIFICATE", keys.getCertificate("x").getEncoded());
-        pem(key, "PRIVATE KEY", keys.getKey("x", "secret".toCharArray()).getEncoded());
-        return Settings.none()
-                .with(HttpOptions.TLS_CERTIFICATE, certificate.toString())
-                .with(HttpOptions.TLS_KEY, key.toString());
-    }
-
-    private static void pem(Path file, String label, byte[] content) throws IOException {
-        var text = Base64.getMimeEncoder().encodeToString(content);
-        Files.writeString(
-                file, "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n");
-    }
-
-    private static SSLContext trusting() throws Exception {
-        var all =
-                new X509TrustManager() {
-                    @Override
-                    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-                    @Override
-                    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-                    @Override
-                    public X509Certificate[] getAcceptedIssuers() {
-                        return new X509Certificate[0];
-                    }
-                };
-        var context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {all}, null);
-        return context;
-    }
-
     private static HttpRequest.Builder to(String path) {
         return HttpRequest.newBuilder(
                 URI.create("https://localhost:" + server.server.port() + path));
-    }
-
-    private static RawHttp2 connect(RunningServer to) throws IOException {
-        return new RawHttp2(to.server.port());
     }
 
     @Test
@@ -184,7 +95,7 @@ class Http2Test {
         try (var http1 =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(trusting())
+                        .sslContext(NodeKeys.trusting(NodeKeys.local()))
                         .build()) {
             var answer = http1.send(to("/hello").build(), BodyHandlers.ofString());
             assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
@@ -194,19 +105,12 @@ class Http2Test {
 
     @Test
     void manyRequestsShareAConnection() {
-        var answers =
-                IntStream.range(0, 80)
-                        .mapToObj(
-                                i ->
-                                        http2.sendAsync(
-                                                to("/echo")
-                                                        .header("Content-Type", "application/json")
-                                                        .POST(
-                                                                HttpRequest.BodyPublishers.ofString(
-                                                                        "" + i))
-                                                        .build(),
-                                                BodyHandlers.ofString()))
-                        .toList();
+        var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+        for (int i = 0; i < 80; i++) {
+            var request = to("/echo").header("Content-Type", "application/json");
+            request.POST(HttpRequest.BodyPublishers.ofString("" + i));
+            answers.add(http2.sendAsync(request.build(), BodyHandlers.ofString()));
+        }
         for (int i = 0; i < answers.size(); i++) {
             assertThat(answers.get(i).join().body()).isEqualTo("" + i);
         }
@@ -268,7 +172,7 @@ class Http2Test {
     @Test
     void http2WithoutTlsIsDetectedByItsPreface() throws IOException {
         try (var plain = RunningServer.of(routes());
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             client.get(1, "/hello?x");
             assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("hello x");
         }
@@ -278,7 +182,7 @@ class Http2Test {
     @ValueSource(strings = {"a\rb", "a\nX: b", "a\u0000b", "a\u007fb"})
     void controlCharactersInHeaderValuesAreRefused(String value) throws IOException {
         try (var plain = RunningServer.of(routes());
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             client.get(1, "/hello", "x-bad", value);
             var frame = client.next();
             while (frame.type() == RawHttp2.SETTINGS || frame.stream() == 0) {
@@ -300,7 +204,7 @@ class Http2Test {
                         .with(HttpOptions.READ_TIMEOUT, brief)
                         .with(HttpOptions.IDLE_TIMEOUT, brief);
         try (var plain = RunningServer.of(settings, routes());
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             client.post(1, 0, "/echo", "content-type", "application/json");
             assertThat(client.next(RawHttp2.DATA).text()).contains("body.timeout");
             assertThat(client.next(RawHttp2.RST_STREAM).code()).isZero();
@@ -312,7 +216,7 @@ class Http2Test {
     void aConnectionThatDoesNothingIsClosed() throws IOException {
         var settings = Settings.none().with(HttpOptions.IDLE_TIMEOUT, Duration.ofMillis(200));
         try (var plain = RunningServer.of(settings, routes());
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             assertThat(client.isClosed()).isTrue();
         }
     }
@@ -330,33 +234,21 @@ class Http2Test {
 
     @Test
     void aResetInterruptsTheHandler() throws Exception {
-        var running = new CountDownLatch(1);
-        var interrupted = new CompletableFuture<Boolean>();
-        var stuck =
-                onGet(
-                        "/stuck",
-                        request -> {
-                            running.countDown();
-                            try {
-                                new CountDownLatch(1).await();
-                            } catch (InterruptedException gone) {
-                                interrupted.complete(true);
-                            }
-                            return Response.noContent();
-                        });
+        var handler = new StuckHandler();
+        var stuck = onGet("/stuck", handler::respondLate);
         try (var plain = RunningServer.of(stuck);
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             client.get(1, "/stuck");
-            running.await();
+            handler.awaitEntry();
             client.frame(RawHttp2.RST_STREAM, 0, 1, new byte[] {0, 0, 0, 8});
-            assertThat(interrupted.get()).isTrue();
+            handler.awaitInterrupt();
         }
     }
 
     @Test
     void aFloodOfResetsEndsTheConnection() throws IOException {
         try (var plain = RunningServer.of(routes());
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             try {
                 for (int stream = 1; stream < 4000; stream += 2) {
                     client.get(stream, "/hello");
@@ -392,18 +284,10 @@ class Http2Test {
                             return RunningServer.text("done");
                         });
         try (var plain = RunningServer.of(slow);
-                var client = connect(plain)) {
+                var client = plain.connectHttp2()) {
             client.get(1, "/slow");
             running.await();
-            var drained =
-                    CompletableFuture.supplyAsync(
-                            () -> {
-                                try {
-                                    return plain.server.drain(Duration.ofSeconds(10));
-                                } catch (InterruptedException interrupted) {
-                                    throw new IllegalStateException(interrupted);
-                                }
-                            });
+            var drained = plain.drain(Duration.ofSeconds(10));
             assertThat(client.next(RawHttp2.GOAWAY).code()).isZero();
             go.countDown();
             assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("done");

@@ -7,14 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
-import io.doudou.http.Body;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,32 +23,22 @@ import java.util.logging.Level;
 
 class HttpServerTest {
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
         server =
                 RunningServer.of(
                         onGet("/hello", HttpServerTest::hello),
-                        onPost("/echo", HttpServerTest::echo).consuming(MediaType.JSON),
+                        onPost("/echo", RunningServer::echo).consuming(MediaType.JSON),
                         onGet("/fault", HttpServerTest::fault),
                         onGet("/broken", HttpServerTest::broken));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     private static Response hello(Request request) {
         var input = Input.of(request);
         var name = input.query("name").optional(Scalar.STRING);
         return RunningServer.text("hello " + name);
-    }
-
-    private static Response echo(Request request) {
-        var body = (Body.Bytes) request.body();
-        return Response.of(200, "application/json", body.content());
     }
 
     private static Response fault(Request request) {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /** User code that builds error responses may be slow without delaying other requests. */
@@ -28,7 +27,6 @@ class OwnErrorFormTest {
     private static final int CONNECTIONS = 16;
 
     private final CountDownLatch written = new CountDownLatch(1);
-    private final List<RawClient> clients = new ArrayList<>();
     private RunningServer server;
 
     private record Told(String code) implements ErrorBody {
@@ -51,11 +49,9 @@ class OwnErrorFormTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         written.countDown();
-        for (var client : clients) {
-            client.close();
-        }
+
         server.close();
     }
 
@@ -73,12 +69,6 @@ class OwnErrorFormTest {
         }
     }
 
-    private RawClient client() throws IOException {
-        var client = server.connect();
-        clients.add(client);
-        return client;
-    }
-
     @Test
     void aRequestThatTookTooLongHoldsUpNoOther() throws IOException {
         isToldLater("GET /slow HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n", 504);
@@ -92,10 +82,10 @@ class OwnErrorFormTest {
     private void isToldLater(String request, int status) throws IOException {
         var failing = new ArrayList<RawClient>();
         for (int i = 0; i < CONNECTIONS; i++) {
-            failing.add(client().send(request));
+            failing.add(server.connect().send(request));
         }
         for (int i = 0; i < CONNECTIONS; i++) {
-            assertThat(client().get("/quick").status()).isEqualTo(204);
+            assertThat(server.connect().get("/quick").status()).isEqualTo(204);
         }
         written.countDown();
         for (var client : failing) {

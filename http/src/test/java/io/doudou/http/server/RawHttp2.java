@@ -16,7 +16,9 @@ public final class RawHttp2 implements AutoCloseable {
     public static final int HEADERS = 1;
     public static final int RST_STREAM = 3;
     public static final int SETTINGS = 4;
+    public static final int PING = 6;
     public static final int GOAWAY = 7;
+    public static final int WINDOW_UPDATE = 8;
 
     public static final int END_STREAM = 1;
     public static final int END_HEADERS = 4;
@@ -91,15 +93,20 @@ public final class RawHttp2 implements AutoCloseable {
         return request(stream, flags, all.toArray(String[]::new));
     }
 
-    /** A request whose headers are literals that are not indexed (RFC 7541, 6.2.2). */
+    /** A request with exactly these headers. */
     public RawHttp2 request(int stream, int flags, String... namesAndValues) throws IOException {
+        return frame(HEADERS, flags | END_HEADERS, stream, literals(namesAndValues));
+    }
+
+    /** Encodes headers as literals that are not indexed (RFC 7541, 6.2.2). */
+    public static byte[] literals(String... namesAndValues) throws IOException {
         var block = new ByteArrayOutputStream();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             block.write(0);
             text(block, namesAndValues[i]);
             text(block, namesAndValues[i + 1]);
         }
-        return frame(HEADERS, flags | END_HEADERS, stream, block.toByteArray());
+        return block.toByteArray();
     }
 
     private static void text(ByteArrayOutputStream block, String text) throws IOException {

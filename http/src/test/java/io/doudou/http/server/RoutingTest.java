@@ -12,7 +12,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ import java.io.IOException;
 
 class RoutingTest {
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -41,11 +41,6 @@ class RoutingTest {
                         Route.of("Json", "GET", "/json", r -> RunningServer.text("json")),
                         Route.of("Nothing", "DELETE", "/user", r -> Response.noContent())
                                 .producingNothing());
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     private static Route saying(String method, String path, String text) {

@@ -1,9 +1,14 @@
 package io.doudou.http.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.http.Body;
 import io.doudou.http.ErrorForm;
 import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
+import io.doudou.http.Opened;
+import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.dispatch.ErrorForms;
@@ -15,11 +20,17 @@ import io.doudou.http.loop.TestedThreads;
 import io.doudou.http.protocol.SpokenProtocols;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Protocol;
+import io.doudou.service.Download;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -29,6 +40,7 @@ public final class RunningServer implements AutoCloseable {
     final Engine engine = TestedThreads.engine();
     final ServerParts parts;
     final HttpServer server;
+    private final Opened clients = new Opened();
 
     private RunningServer(
             Settings settings,
@@ -87,8 +99,21 @@ public final class RunningServer implements AutoCloseable {
                 parts -> parts);
     }
 
+    /** Opens a connection, which is closed with this server at the latest. */
     RawClient connect() throws IOException {
-        return new RawClient(server.port());
+        return clients.add(new RawClient(port()));
+    }
+
+    /** The same for HTTP/2. */
+    RawHttp2 connectHttp2() throws IOException {
+        return clients.add(new RawHttp2(port()));
+    }
+
+    /** Begins a graceful shutdown; the result says whether all requests ended in time. */
+    Future<Boolean> drain(Duration grace) {
+        var drained = new FutureTask<>(() -> server.drain(grace));
+        Thread.ofPlatform().daemon().start(drained);
+        return drained;
     }
 
     /** A server that has no routes, but speaks protocols. */
@@ -118,6 +143,7 @@ public final class RunningServer implements AutoCloseable {
 
     @Override
     public void close() {
+        clients.close();
         server.close();
         engine.close();
     }
@@ -131,7 +157,16 @@ public final class RunningServer implements AutoCloseable {
     }
 
     public static Response text(String text) {
-        return Response.of(
-                200, "text/plain", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        return Response.of(200, "text/plain", text.getBytes(UTF_8));
+    }
+
+    /** Responds with the JSON body of the request. */
+    static Response echo(Request request) {
+        return Response.of(200, "application/json", ((Body.Bytes) request.body()).content());
+    }
+
+    /** A download; without a size it is sent in chunks. */
+    static Response download(OptionalLong size, InputStream content) {
+        return Response.download(new Download("x", "application/octet-stream", size, content));
     }
 }

@@ -1,10 +1,12 @@
 package io.doudou.http.server;
 
 import static io.doudou.http.server.RunningServer.onGet;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.HttpOptions;
+import io.doudou.http.Opened;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Zeros;
@@ -14,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -23,8 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The server's memory use for clients that read slowly or not at all. */
@@ -46,30 +44,26 @@ class SlowReadersTest {
     /** Bytes that were read from all bodies. */
     private final LongAdder produced = new LongAdder();
 
+    private int stalledClients;
+
     @Test
     void aStalledDownloadHoldsAtMost16Kilobytes() throws IOException {
-        var clients = new ArrayList<SocketChannel>();
-        try (var server = RunningServer.of(download("/large"))) {
+        try (var clients = new Opened();
+                var server = RunningServer.of(download("/large"))) {
             // The first clients also allocate shared memory, such as buffer pools.
             stall(server, CLIENTS / 2, clients);
-            var before = usedMemory();
+            var before = UsedMemory.now();
             stall(server, CLIENTS, clients);
             assertThat(held(before)).isLessThan(HELD_MAX);
-        } finally {
-            for (var client : clients) {
-                client.close();
-            }
         }
     }
 
-    private void stall(RunningServer server, int count, List<SocketChannel> clients)
-            throws IOException {
+    private void stall(RunningServer server, int count, Opened clients) throws IOException {
         for (int i = 0; i < count; i++) {
             clients.add(stalled(server));
         }
-        while (produced.sum() < clients.size() * PRODUCED_MIN) {
-            Thread.onSpinWait();
-        }
+        stalledClients += count;
+        eventually(() -> produced.sum() >= stalledClients * PRODUCED_MIN);
     }
 
     /** A client that reads the beginning of a large response and nothing more. */
@@ -88,19 +82,9 @@ class SlowReadersTest {
         var end = System.nanoTime() + PATIENCE.toNanos();
         long held;
         do {
-            held = (usedMemory() - before) / CLIENTS;
+            held = (UsedMemory.now() - before) / CLIENTS;
         } while (held >= HELD_MAX && System.nanoTime() < end);
         return held;
-    }
-
-    /** Heap and direct memory. */
-    private static long usedMemory() {
-        System.gc();
-        var used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        for (var pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
-            used += pool.getMemoryUsed();
-        }
-        return used;
     }
 
     @Test
@@ -120,14 +104,8 @@ class SlowReadersTest {
 
             assertThat(slow.in().readNBytes(content.length)).hasSize(content.length);
             assertThat(slow.get("/small").status()).isEqualTo(200);
-            awaitAnswer(other, "/large");
-        }
-    }
-
-    /** The memory of a response is free a moment after its last byte has arrived. */
-    private static void awaitAnswer(RawClient client, String path) throws IOException {
-        while (client.get(path).status() == 503) {
-            Thread.onSpinWait();
+            // The memory of a response is free a moment after its last byte has arrived.
+            eventually(() -> other.get("/large").status() != 503);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.http.server;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +16,7 @@ import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 
 /** The server's memory use for clients that never complete their requests. */
 class SlowSendersTest {
@@ -30,20 +32,14 @@ class SlowSendersTest {
     @Test
     void largeHeadsThatAreNotCompletedShareTheBudget() throws IOException {
         var settings = Settings.none().with(HttpOptions.MEMORY_BYTES_MAX, 1L << 20);
-        var clients = new ArrayList<RawClient>();
+
         try (var server = RunningServer.of(settings)) {
             for (int i = 1; i <= LARGE_HEADS; i++) {
-                clients.add(beginning(server));
-                while (server.parts.budget().taken() < i * 38L * KIB) {
-                    Thread.onSpinWait();
-                }
+                beginning(server);
+                var taken = i * 38L * KIB;
+                eventually(() -> server.parts.budget().taken() >= taken);
             }
-            clients.add(beginning(server));
-            assertThat(clients.getLast().answer().status()).isEqualTo(503);
-        } finally {
-            for (var client : clients) {
-                client.close();
-            }
+            assertThat(beginning(server).answer().status()).isEqualTo(503);
         }
     }
 
@@ -87,8 +83,7 @@ class SlowSendersTest {
     }
 
     private static void send(BodyPipe pipe, String text) {
-        var bytes =
-                Unpooled.wrappedBuffer(text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+        var bytes = Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.US_ASCII));
         pipe.add(bytes, bytes.readableBytes());
     }
 }

@@ -1,7 +1,9 @@
 package io.doudou.http.server;
 
+import static io.doudou.http.server.RunningServer.download;
 import static io.doudou.http.server.RunningServer.onGet;
 import static io.doudou.http.server.RunningServer.onPost;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,23 +12,26 @@ import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.Route;
+import io.doudou.http.StuckHandler;
+import io.doudou.http.Zeros;
 import io.doudou.option.Settings;
 import io.doudou.service.Download;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 
 @Isolated("measures how much memory is used")
 class StreamingTest {
@@ -34,7 +39,7 @@ class StreamingTest {
     private static final long GIB = 1L << 30;
     private static final long MIB = 1L << 20;
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -53,14 +58,20 @@ class StreamingTest {
                                 .consuming(MediaType.OCTETS));
     }
 
-    @AfterAll
-    static void stop() {
-        server.close();
+    private static Response zeros(OptionalLong size, long count) {
+        return download(size, new Zeros(count).open());
     }
 
-    private static Response zeros(OptionalLong size, long count) {
-        return Response.download(
-                new Download("zeros", "application/octet-stream", size, new Zeros(count)));
+    /** A download without end, which reports when the server closes it. */
+    private static Route endless(CompletableFuture<Boolean> closed) {
+        var content =
+                new FilterInputStream(new Zeros(Long.MAX_VALUE).open()) {
+                    @Override
+                    public void close() {
+                        closed.complete(true);
+                    }
+                };
+        return onGet("/endless", request -> download(OptionalLong.empty(), content));
     }
 
     private static Response named(Request request) {
@@ -73,50 +84,16 @@ class StreamingTest {
 
     /** Reads the body as it comes and answers with its length. */
     private static Response count(Request request) throws IOException {
-        var count = 0L;
-        var piece = new byte[64 << 10];
         try (var in = ((Body.Stream) request.body()).content()) {
-            for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
-                count += n;
-            }
+            return RunningServer.text("" + in.transferTo(OutputStream.nullOutputStream()));
         }
-        return RunningServer.text("" + count);
-    }
-
-    /** A stream of a given number of zero bytes. */
-    private static class Zeros extends InputStream {
-        private long left;
-
-        Zeros(long count) {
-            left = count;
-        }
-
-        @Override
-        public int read() {
-            return left-- > 0 ? 0 : -1;
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) {
-            if (left <= 0) {
-                return -1;
-            }
-            var count = (int) Math.min(length, left);
-            left -= count;
-            return count;
-        }
-    }
-
-    private static long usedHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     @Test
     @DisplayName("spec 20.14: a download of 1 GiB takes constant memory, also for a slow reader")
     void aLargeDownloadTakesConstantMemory() throws IOException {
         try (var client = server.connect()) {
-            var before = usedHeap();
+            var before = UsedMemory.heap();
             client.send("GET /gib HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(client.head().header("content-length")).isEqualTo("" + GIB);
             var left = GIB;
@@ -124,7 +101,7 @@ class StreamingTest {
             while (left > 0) {
                 left -= client.in().readNBytes(piece, 0, (int) Math.min(left, piece.length));
                 if (left == GIB / 2) {
-                    assertThat(usedHeap() - before).isLessThan(64 * MIB);
+                    assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
                 }
             }
             assertThat(client.get("/unknown").body()).hasSize(10);
@@ -134,7 +111,7 @@ class StreamingTest {
     @Test
     void anUploadOf1GibTakesConstantMemory() throws IOException {
         try (var client = server.connect()) {
-            var before = usedHeap();
+            var before = UsedMemory.heap();
             client.send(
                     "POST /upload HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data;"
                             + " boundary=X\r\nContent-Length: "
@@ -144,7 +121,7 @@ class StreamingTest {
             for (int i = 0; i < 1024; i++) {
                 client.send(piece);
                 if (i == 512) {
-                    assertThat(usedHeap() - before).isLessThan(64 * MIB);
+                    assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
                 }
             }
             assertThat(client.answer().text()).isEqualTo("" + GIB);
@@ -242,20 +219,7 @@ class StreamingTest {
     @Test
     void aDisconnectDuringTheResponseEndsTheHandler() throws Exception {
         var closed = new CompletableFuture<Boolean>();
-        var endless =
-                onGet(
-                        "/endless",
-                        request -> {
-                            var in =
-                                    new Zeros(Long.MAX_VALUE) {
-                                        @Override
-                                        public void close() {
-                                            closed.complete(true);
-                                        }
-                                    };
-                            return Response.download(
-                                    new Download("x", "x/y", OptionalLong.empty(), in));
-                        });
+        var endless = endless(closed);
         try (var other = RunningServer.of(endless)) {
             try (var client = other.connect()) {
                 client.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -268,26 +232,14 @@ class StreamingTest {
 
     @Test
     void aDisconnectBeforeTheResponseInterruptsTheHandler() throws Exception {
-        var running = new CountDownLatch(1);
-        var interrupted = new CompletableFuture<Boolean>();
-        var stuck =
-                onGet(
-                        "/stuck",
-                        request -> {
-                            running.countDown();
-                            try {
-                                new CountDownLatch(1).await();
-                            } catch (InterruptedException gone) {
-                                interrupted.complete(true);
-                            }
-                            return Response.noContent();
-                        });
+        var handler = new StuckHandler();
+        var stuck = onGet("/stuck", handler::respondLate);
         try (var other = RunningServer.of(stuck)) {
             try (var client = other.connect()) {
                 client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
-                running.await();
+                handler.awaitEntry();
             }
-            assertThat(interrupted.get()).isTrue();
+            handler.awaitInterrupt();
         }
     }
 
@@ -295,20 +247,7 @@ class StreamingTest {
     void aClientThatTakesNothingIsClosed() throws Exception {
         var closed = new CompletableFuture<Boolean>();
         var settings = Settings.none().with(HttpOptions.WRITE_TIMEOUT, Duration.ofMillis(200));
-        var endless =
-                onGet(
-                        "/endless",
-                        request -> {
-                            var in =
-                                    new Zeros(Long.MAX_VALUE) {
-                                        @Override
-                                        public void close() {
-                                            closed.complete(true);
-                                        }
-                                    };
-                            return Response.download(
-                                    new Download("x", "x/y", OptionalLong.empty(), in));
-                        });
+        var endless = endless(closed);
         try (var other = RunningServer.of(settings, endless);
                 var client = other.connect()) {
             client.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -356,8 +295,6 @@ class StreamingTest {
 
     /** Waits for the reservation; otherwise any of three connections could get the last memory. */
     private static void awaitTaken(RunningServer server, long bytes) {
-        while (server.parts.bodies().taken() < bytes) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> server.parts.bodies().taken() >= bytes);
     }
 }

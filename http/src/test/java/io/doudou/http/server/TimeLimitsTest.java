@@ -4,47 +4,33 @@ import static io.doudou.http.server.RunningServer.onGet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Request;
-import io.doudou.http.Response;
+import io.doudou.http.StuckHandler;
 import io.doudou.http.inbound.LoopClock;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ManualTicker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Tests when a caller's deadline expires. */
 class TimeLimitsTest {
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
-        server = RunningServer.of(onGet("/wait", TimeLimitsTest::waitForEver));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
-    private static Response waitForEver(Request request) throws InterruptedException {
-        new CountDownLatch(1).await();
-        return Response.noContent();
+        server = RunningServer.of(onGet("/wait", new StuckHandler()));
     }
 
     @Test
     void aLimitBeginsWithTheRequestHoweverLongTheLoopWasIdle() {
-        var time = new AtomicLong();
-        var clock = new LoopClock(new AtomicTicker(time), reminder -> {});
-        time.addAndGet(Duration.ofSeconds(1).toNanos());
-        assertThat(clock.nanos()).isEqualTo(time.get());
+        var time = new ManualTicker();
+        var clock = new LoopClock(time, reminder -> {});
+        time.advance(Duration.ofSeconds(1));
+        assertThat(clock.nanos()).isEqualTo(time.nanos());
     }
 
     @Test
@@ -67,24 +53,6 @@ class TimeLimitsTest {
             // With only the periodic check, twice a second, this would take twice as long.
             assertThat(Duration.ofNanos(System.nanoTime() - begin))
                     .isLessThan(Duration.ofSeconds(5));
-        }
-    }
-
-    /** A clock that only the test advances. */
-    private record AtomicTicker(AtomicLong time) implements Ticker {
-        @Override
-        public long nanos() {
-            return time.get();
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plusNanos(nanos());
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            time.addAndGet(duration.toNanos());
         }
     }
 }

@@ -16,7 +16,7 @@ import io.doudou.http.form.UploadForm;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class UploadTest {
 
     @TempDir static Path folder;
 
-    private static RunningServer server;
+    @AutoClose private static RunningServer server;
 
     @BeforeAll
     static void start() throws IOException {
@@ -49,11 +49,6 @@ class UploadTest {
 
     private static Route route() {
         return onPost("/upload", UploadTest::upload).consuming(MediaType.MULTIPART);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     /** Answers with the texts, then name, type, size and first bytes of each file. */

@@ -1,6 +1,7 @@
 package io.doudou.http.server;
 
 import static io.doudou.http.server.RunningServer.onPost;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +18,6 @@ import java.nio.ByteBuffer;
 /** How far ahead of its handler a client of HTTP/2 may send a body. */
 class UploadWindowTest {
 
-    private static final int WINDOW_UPDATE = 8;
     private static final int FIRST_WINDOW = (64 << 10) - 1;
     private static final int PIECE = 16 << 10;
 
@@ -49,15 +49,13 @@ class UploadWindowTest {
             client.frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, new byte[0]);
             assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("all " + sent);
             // The memory for it is free again when the stream is closed.
-            while (server.parts.budget().taken() > before + MemoryBudget.SMALL_BYTES) {
-                Thread.onSpinWait();
-            }
+            eventually(() -> server.parts.budget().taken() <= before + MemoryBudget.SMALL_BYTES);
         }
     }
 
     /** By how much the window of the stream grows next. */
     private static int update(RawHttp2 client) throws IOException {
-        var frame = client.next(WINDOW_UPDATE);
+        var frame = client.next(RawHttp2.WINDOW_UPDATE);
         return frame.stream() == 1 ? ByteBuffer.wrap(frame.payload()).getInt() : 0;
     }
 }

@@ -5,9 +5,24 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The memory that this process uses, on the heap and outside of it. */
-final class UsedMemory {
+public final class UsedMemory {
 
     private UsedMemory() {}
+
+    /** Bytes in use on the heap, after a garbage collection. */
+    public static long heap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    /** Bytes in use on the heap and in direct buffers. */
+    static long now() {
+        var used = heap();
+        for (var pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
+            used += pool.getMemoryUsed();
+        }
+        return used;
+    }
 
     /**
      * Bytes in use, once all responses have stalled or ended.
@@ -19,11 +34,7 @@ final class UsedMemory {
         long before;
         do {
             before = produced.sum();
-            System.gc();
-            used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-            for (var pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
-                used += pool.getMemoryUsed();
-            }
+            used = now();
         } while (produced.sum() > before);
         return used;
     }

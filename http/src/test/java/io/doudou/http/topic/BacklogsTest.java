@@ -1,5 +1,7 @@
 package io.doudou.http.topic;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.DeadLetter;
@@ -101,9 +103,7 @@ class BacklogsTest {
             assertThat(letter.header(DeadLetter.REASON).orElseThrow())
                     .contains("the queue billing of orders has taken no message for 1m");
             assertThat(ends.letters.take().text()).isEqualTo("2");
-            while (log.with("2 are dead letters and 0 are lost").isEmpty()) {
-                Thread.onSpinWait();
-            }
+            eventually(() -> !log.with("2 are dead letters and 0 are lost").isEmpty());
         }
         assertThat(publish("orders", Set.of(), "3")).isEmpty();
     }

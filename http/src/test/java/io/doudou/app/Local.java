@@ -7,13 +7,18 @@ import io.doudou.option.Settings;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Test settings: the loopback address, any free port, and no settings files. */
-final class LocalSettings {
+/** Applications of tests: on the loopback address, any free port, and without settings files. */
+final class Local {
 
-    private LocalSettings() {}
+    private Local() {}
+
+    /** An application with these environment variables, not started. */
+    static Application application(Map<String, String> environment) {
+        return Application.with(settings(environment));
+    }
 
     /** Settings with these environment variables. */
-    static Settings of(Map<String, String> environment) {
+    static Settings settings(Map<String, String> environment) {
         var chosen = Settings.load(new String[0], environment, Path.of("no-such-folder"));
         return TestedThreads.in(chosen)
                 .with(HttpOptions.HOST, "127.0.0.1")
