@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -17,14 +17,9 @@ class ComingBackTest {
     private static final String NAMED = "GDD_MEM_NAME=greeter";
     private static final String PORT = "GDD_MEM_PORT=7946";
 
-    private final Site site = new Site();
+    @AutoClose private final Site site = new Site();
     private final Site.Host one = site.host().on("lan", "10.9.0.1/24");
     private final Site.Host two = site.host().on("lan", "10.9.0.2/24");
-
-    @AfterEach
-    void end() {
-        site.close();
-    }
 
     @Test
     void underItsNameAtOtherPorts() {
@@ -40,7 +35,7 @@ class ComingBackTest {
     void atItsOwnAddressAfterTheOnlySeedIsGone() {
         var seed = site.host().on("lan", "10.9.0.3/24").call("GDD_MEM_NAME=seed", PORT);
         // It joins with its first call, which finds no node.
-        Site.ready(seed).ask("John", "(answer|error)");
+        seed.ready().ask("John", "(answer|error)");
         var caller = two.call("GDD_MEM_SEED=10.9.0.3:7946");
         var before = one.serve(PORT, "GDD_MEM_SEED=10.9.0.3:7946");
         assertCalled(caller, before);
@@ -65,7 +60,7 @@ class ComingBackTest {
 
     /** Calls until one succeeds; how fast that is, other tests check with virtual time. */
     private static void assertCalled(Program caller, Program server) {
-        Site.ready(server);
+        server.ready();
         var answer = caller.ask("John", "(answer|error)");
         for (var end = System.nanoTime() + PATIENCE; !isGood(answer) && System.nanoTime() < end; ) {
             LockSupport.parkNanos(PAUSE);

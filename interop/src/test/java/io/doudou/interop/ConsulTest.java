@@ -1,20 +1,22 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.consul.ConsulOptions;
 import io.doudou.consul.ConsulRegistry;
 import io.doudou.fault.ServiceException;
-import io.doudou.http.Call;
-import io.doudou.http.Passing;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.stream.Source;
+import io.doudou.testkit.Eventually;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,36 +32,26 @@ class ConsulTest {
 
     private static final Duration BACK = Duration.ofSeconds(5);
 
-    private final MicroCast cast = MicroCast.atAddresses();
-    private SystemHost consul;
+    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @AutoClose private SystemHost consul;
 
     @BeforeEach
     void startConsul() {
         consul = SystemHost.start(SystemHost.Kind.CONSUL);
     }
 
-    @AfterEach
-    void end() throws Exception {
-        cast.close();
-        if (consul != null) {
-            consul.close();
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
         cast.application(settings()).serve(GreeterNode.greeter()).start();
-        var lookup = go(release, "lookup");
-        lookup.expect("ready");
+        var lookup = go(release, "lookup").ready();
         lookup.tell("lookup greeter");
         assertThat(lookup.expect("node\t.*"))
                 .contains("\tlatest\t", "\"protocol\":\"mucp\"", "\"transport\":\"http\"");
         lookup.tell("list");
         lookup.expect("services\tconsul\t(.*\t)?greeter");
 
-        var caller = go(release, "call");
-        caller.expect("ready");
+        var caller = go(release, "call").ready();
         caller.tell("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
     }
@@ -88,8 +80,7 @@ class ConsulTest {
     @EnumSource
     void aProgramOfGoMicroChatsWithAJavaServiceThatItFinds(GoMicro release) {
         cast.application(settings()).serve(GreeterNode.greeter()).start();
-        var caller = go(release, "stream");
-        caller.expect("ready");
+        var caller = go(release, "stream").ready();
         caller.tell("chat a b bye");
         caller.expect("answer\tHello a");
         caller.expect("answer\tHello b");
@@ -100,8 +91,7 @@ class ConsulTest {
     @EnumSource
     void aProgramOfGoMicroCallsAJavaServiceInProtobuf(GoMicro release) {
         cast.application(settings()).serve(Speaker.routes()).start();
-        var caller = go(release, "speak");
-        caller.expect("ready");
+        var caller = go(release, "speak").ready();
         caller.tell("hello Jürgen");
         caller.expect("answer\tHello Jürgen");
         caller.tell("count 3");
@@ -118,7 +108,7 @@ class ConsulTest {
         var settings = new HashMap<>(settings());
         settings.put("GDD_RPC_CODEC", "protobuf");
         var inProtobuf = cast.application(settings).client("greeter");
-        go(release, "serve").expect("ready\t.*");
+        go(release, "serve").ready();
         var text = Speaker.TEXT;
 
         eventually(() -> inProtobuf.json(Speaker.call("Hello", text, "a"), text).equals("Hello a"));
@@ -128,9 +118,9 @@ class ConsulTest {
             assertThat(numbers.next()).isNull();
         }
         var names = Source.of(List.of(Map.of("name", "a")));
-        var chat = GoMicroStreamsTest.chatting(names);
+        var chat = GreeterNode.chatting(names);
         eventually(() -> hello(inJson).equals("Hello John"));
-        try (var answers = inJson.items(chat, GreeterNode.TEXTS)) {
+        try (var answers = inJson.items(chat, TEXTS)) {
             assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello a"));
         }
     }
@@ -151,8 +141,7 @@ class ConsulTest {
         }
         assertThat(Duration.ofNanos(Ticker.system().nanos() - began)).isLessThan(BACK);
 
-        var caller = go(release, "call");
-        caller.expect("ready");
+        var caller = go(release, "call").ready();
         caller.tell("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
         assertThat(hello(client)).isEqualTo("Hello John of Java");
@@ -172,29 +161,15 @@ class ConsulTest {
     }
 
     private static String hello(ServiceClient client) {
-        var call =
-                Call.of("Hello", "POST", "/hello")
-                        .idempotent()
-                        .procedure("Greeter.Hello", Passing.BODY)
-                        .body("request", GreeterNode.TEXTS, Map.of("name", "John"));
         try {
-            return client.json(call, GreeterNode.TEXTS).get("greeting");
+            return GreeterNode.hello(client, "John");
         } catch (ServiceException failure) {
             return failure.toString();
         }
     }
 
     private static void eventually(Supplier<Boolean> holds) {
-        var until = Ticker.system().nanos() + Program.PATIENCE.toNanos();
-        while (!isTrue(holds)) {
-            assertThat(Ticker.system().nanos() - until).as("patience").isNegative();
-            try {
-                Ticker.system().sleep(Duration.ofMillis(20));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted", e);
-            }
-        }
+        Eventually.eventually(Program.PATIENCE, () -> isTrue(holds));
     }
 
     private static boolean isTrue(Supplier<Boolean> holds) {

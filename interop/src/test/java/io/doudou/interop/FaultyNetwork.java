@@ -3,8 +3,6 @@ package io.doudou.interop;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.Untested;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -142,11 +140,8 @@ final class FaultyNetwork implements AutoCloseable {
     @Override
     public void close() {
         for (var host = 0; host <= hosts; host++) {
-            try {
-                run("ip", "netns", "delete", host == 0 ? hub() : name(host));
-            } catch (NotPermitted absent) {
-                continue;
-            }
+            // Fails for a namespace that is not there, which is fine.
+            CommandResult.of(List.of("ip", "netns", "delete", host == 0 ? hub() : name(host)));
         }
     }
 
@@ -165,17 +160,9 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     private static void run(String... command) {
-        try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            var output = new String(process.getInputStream().readAllBytes());
-            if (process.waitFor() != 0) {
-                throw new NotPermitted(String.join(" ", command) + ": " + output.strip());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new NotPermitted("interrupted");
+        var failure = CommandResult.of(List.of(command)).failure();
+        if (!failure.isEmpty()) {
+            throw new NotPermitted(failure);
         }
     }
 

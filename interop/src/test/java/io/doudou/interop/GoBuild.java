@@ -150,15 +150,9 @@ final class GoBuild {
                         main);
         var building = new ProcessBuilder(command).directory(folder.toFile());
         building.environment().put("GO111MODULE", "on");
-        try {
-            var running = building.redirectErrorStream(true).start();
-            var output = new String(running.getInputStream().readAllBytes());
-            if (running.waitFor() != 0) {
-                throw new AssertionError("go build failed in " + folder + ":\n" + output);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while building " + folder, e);
+        var built = CommandResult.of(building);
+        if (built.status() != 0) {
+            throw new AssertionError("go build failed in " + folder + ":\n" + built.output());
         }
     }
 }

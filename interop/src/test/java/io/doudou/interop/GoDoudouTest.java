@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -10,12 +10,7 @@ import java.time.Duration;
 /** Nodes of go-doudou and nodes in Java find each other's services and call them. */
 class GoDoudouTest {
 
-    private final Cast cast = new Cast();
-
-    @AfterEach
-    void end() {
-        cast.close();
-    }
+    @AutoClose private final Cast cast = new Cast();
 
     @Test
     void bothSidesFindAndCallTheServicesOfTheOther() {

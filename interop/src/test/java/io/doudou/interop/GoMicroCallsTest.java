@@ -1,18 +1,14 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
-import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Fault;
-import io.doudou.http.Call;
-import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.time.Ticker;
@@ -31,26 +27,16 @@ import java.util.concurrent.CountDownLatch;
 /** Programs of go-micro and Java services call each other at fixed addresses. */
 class GoMicroCallsTest {
 
-    private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
-
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
 
     private static Routes greeter() {
         return Routes.of("greeter", GoMicroCallsTest.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", GoMicroCallsTest::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
-                .route(
-                        Route.of("Wait", "POST", "/wait", GoMicroCallsTest::await)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Wait", Passing.BODY));
+                .route(Procedures.unary("Greeter.Hello", GoMicroCallsTest::hello))
+                .route(Procedures.unary("Greeter.Wait", GoMicroCallsTest::await));
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         return switch (body.getOrDefault("name", "")) {
             case "nobody" -> throw new Fault(404, "greeter.unknown", "there is <nobody>");
             case "me" -> {
@@ -70,9 +56,7 @@ class GoMicroCallsTest {
     private Program callerOf(Routes service, GoMicro release, String... more) {
         var arguments = new ArrayList<>(List.of("-address", cast.serving(service)));
         arguments.addAll(List.of(more));
-        var caller = cast.go(release, "call", arguments.toArray(String[]::new));
-        caller.expect("ready");
-        return caller;
+        return cast.go(release, "call", arguments.toArray(String[]::new)).ready();
     }
 
     private ServiceClient clientOf(Program... greeters) {
@@ -149,10 +133,7 @@ class GoMicroCallsTest {
         var client = clientOf(cast.greeter(release));
         assertThatThrownBy(() -> GreeterNode.hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "http.404", "there is <nobody>").with("id", "greeter"));
-        var nope =
-                Call.of("Nope", "POST", "/nope")
-                        .procedure("Greeter.Nope", Passing.BODY)
-                        .body("request", TEXTS, Map.of());
+        var nope = Procedures.call("Greeter.Nope").body("request", TEXTS, Map.of());
         assertThatThrownBy(() -> client.json(nope, TEXTS))
                 .isInstanceOf(Fault.class)
                 .hasMessageContaining("rpc: can't find method Nope");

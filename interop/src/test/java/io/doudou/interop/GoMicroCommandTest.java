@@ -8,8 +8,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +30,7 @@ class GoMicroCommandTest {
         var command = new ArrayList<>(settings);
         command.addAll(Program.java(GreeterNode.class, "-Xmx128m"));
         command.add("serve");
-        start("greeter", command).expect("ready\t.*");
+        start("greeter", command).ready();
     }
 
     @AfterEach
@@ -91,22 +89,11 @@ class GoMicroCommandTest {
     private String await(String wanted, List<String> command) {
         var until = System.nanoTime() + Program.PATIENCE.toNanos();
         while (true) {
-            var said = output(host.on(command));
+            var said = CommandResult.of(host.on(command)).output();
             if (said.contains(wanted)) {
                 return said;
             }
             assertThat(System.nanoTime() - until).as(said + " instead of " + wanted).isNegative();
-        }
-    }
-
-    private static String output(List<String> command) {
-        try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            try (var output = process.getInputStream()) {
-                return new String(output.readAllBytes());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

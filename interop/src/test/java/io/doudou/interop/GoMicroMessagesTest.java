@@ -41,9 +41,8 @@ class GoMicroMessagesTest {
 
     private Program caller(GoMicro release, String pair, String type) {
         var address = cast.serving(parcels.routes());
-        var caller = cast.go(release, "parcels", "-address", address, "-pair", pair, "-type", type);
-        caller.expect("ready");
-        return caller;
+        return cast.go(release, "parcels", "-address", address, "-pair", pair, "-type", type)
+                .ready();
     }
 
     private ServiceClient clientOf(GoMicro release) {
@@ -81,8 +80,7 @@ class GoMicroMessagesTest {
     @Test
     void aProgramInGoReadsMessagesWithAOneofFromRoutes() {
         var address = cast.serving(parcels.routes());
-        var caller = cast.go(GoMicro.MICRO5, "rest", "-address", address);
-        caller.expect("ready");
+        var caller = cast.go(GoMicro.MICRO5, "rest", "-address", address).ready();
         caller.tell("card 4711 1200");
         caller.expect("ticket\t1200");
         caller.tell("get 1200");
@@ -108,8 +106,7 @@ class GoMicroMessagesTest {
                         .procedure("Parcels.Send", Passing.BODY);
         service.serve(Routes.of("parcels.v1", Parcels.class).route(waiting)).start();
         var address = URI.create(service.address()).getAuthority();
-        var caller = cast.go(release, "parcels", "-address", address);
-        caller.expect("ready");
+        var caller = cast.go(release, "parcels", "-address", address).ready();
         caller.tell("card 4711 5");
         caller.expect("error\t408\tparcels.v1\tThe request was not done in time.");
     }

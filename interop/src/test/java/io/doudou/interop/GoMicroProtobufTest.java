@@ -23,9 +23,7 @@ class GoMicroProtobufTest {
 
     private Program caller(GoMicro release, String type) {
         var address = cast.serving(Speaker.routes());
-        var caller = cast.go(release, "speak", "-address", address, "-type", type);
-        caller.expect("ready");
-        return caller;
+        return cast.go(release, "speak", "-address", address, "-type", type).ready();
     }
 
     private ServiceClient clientOf(GoMicro release) {

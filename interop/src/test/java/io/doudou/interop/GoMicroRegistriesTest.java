@@ -1,14 +1,15 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Call;
-import io.doudou.http.Passing;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Eventually;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,21 +25,13 @@ class GoMicroRegistriesTest {
     /** Matches each line that mentions go-micro's gRPC client or server. */
     private static final String PAIR_OF_GRPC = "(?m)^.*\\bgrpc(client|server)\\b.*\\n";
 
-    private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
     private SystemHost.Kind kind;
-    private SystemHost server;
+    @AutoClose private SystemHost server;
 
     private void start(SystemHost.Kind wanted) {
         kind = wanted;
         server = SystemHost.start(wanted);
-    }
-
-    @AfterEach
-    void end() {
-        cast.close();
-        if (server != null) {
-            server.close();
-        }
     }
 
     @ParameterizedTest
@@ -46,8 +39,7 @@ class GoMicroRegistriesTest {
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(SystemHost.Kind wanted) {
         start(wanted);
         cast.application(settings()).serve(GreeterNode.greeter()).start();
-        var lookup = go("lookup");
-        lookup.expect("ready");
+        var lookup = go("lookup").ready();
         lookup.tell("watch greeter");
         lookup.expect("watching\tgreeter");
         var other = cast.application(settings()).serve(GreeterNode.greeter()).start();
@@ -59,8 +51,7 @@ class GoMicroRegistriesTest {
                 .contains("\tlatest\t", "\"protocol\":\"mucp\"")
                 .contains("\"registry\":\"" + kind.registry() + "\"");
 
-        var caller = go("call");
-        caller.expect("ready");
+        var caller = go("call").ready();
         caller.tell("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
     }
@@ -80,12 +71,9 @@ class GoMicroRegistriesTest {
                     .anyMatch(endpoint -> endpoint.name().equals("Greeter.Hello"));
             assertThat(registry.lookup("greeter")).isEqualTo(found);
         }
-        var call =
-                Call.of("Hello", "POST", "/hello")
-                        .procedure("Greeter.Hello", Passing.BODY)
-                        .body("request", GreeterNode.TEXTS, Map.of("name", "John"));
+        var call = Procedures.call("Greeter.Hello").body("request", TEXTS, Map.of("name", "John"));
         var client = cast.application(settings()).client("greeter");
-        assertThat(client.json(call, GreeterNode.TEXTS)).containsEntry("greeting", "Hello John");
+        assertThat(client.json(call, TEXTS)).containsEntry("greeting", "Hello John");
     }
 
     private Program go(String part) {

@@ -1,21 +1,17 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Unknown;
-import io.doudou.http.Call;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
-import io.doudou.stream.Source;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Timeout;
@@ -34,34 +30,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(300)
 class GoMicroStreamsTest {
 
-    private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
-
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
 
     /** A program of go-micro that calls the streams of a Java service. */
     private Program caller(GoMicro release) {
-        var caller = cast.go(release, "stream", "-address", cast.serving(GreeterNode.greeter()));
-        caller.expect("ready");
-        return caller;
+        return cast.go(release, "stream", "-address", cast.serving(GreeterNode.greeter())).ready();
     }
 
     private ServiceClient clientOf(Program greeter) {
         return cast.clientOf(MicroCast.addressOf(greeter));
-    }
-
-    static Call chatting(Source<Map<String, String>> names) {
-        return Call.of("Chat", "POST", "/chat")
-                .procedure("Greeter.Chat", Passing.BODY)
-                .items("names", TEXTS, names);
-    }
-
-    private static Source<Map<String, String>> saying(LinkedBlockingQueue<String> names) {
-        return Source.from(
-                sink -> {
-                    while (true) {
-                        sink.put(Map.of("name", names.take()));
-                    }
-                });
     }
 
     @ParameterizedTest
@@ -95,7 +72,7 @@ class GoMicroStreamsTest {
     void aJavaClientChatsWithAServiceOfGoMicro(GoMicro release) {
         var client = clientOf(cast.greeter(release));
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(names)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
             for (int i = 0; i < 10; i++) {
                 names.add("x" + i);
                 assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
@@ -105,7 +82,7 @@ class GoMicroStreamsTest {
         }
         // A new queue: the thread of the first call may still be waiting on the old one.
         var more = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(more)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(more), TEXTS)) {
             more.add("no");
             assertThatThrownBy(answers::next)
                     .isInstanceOfSatisfying(
@@ -120,7 +97,7 @@ class GoMicroStreamsTest {
         var service = cast.greeter(release);
         var client = clientOf(service);
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(names)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
             assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             service.kill();
@@ -135,11 +112,9 @@ class GoMicroStreamsTest {
         var routes =
                 Routes.of("greeter", GoMicroStreamsTest.class)
                         .route(
-                                Route.of("Chat", "POST", "/chat", request -> await(request, left))
-                                        .consuming(MediaType.ITEMS)
-                                        .procedure("Greeter.Chat", Passing.BODY));
-        var caller = cast.go(release, "stream", "-address", cast.serving(routes));
-        caller.expect("ready");
+                                Procedures.clientStream(
+                                        "Greeter.Chat", request -> await(request, left)));
+        var caller = cast.go(release, "stream", "-address", cast.serving(routes)).ready();
         caller.tell("chat a");
         caller.expectNone("(answer|error)\t.*", Duration.ofMillis(500));
         caller.kill();
@@ -164,8 +139,7 @@ class GoMicroStreamsTest {
         var settings = Map.of("GDD_PORT", "0", "GDD_GRACE_TIMEOUT", "100ms");
         var service = cast.java(GreeterNode.class, settings, "serve");
         var address = URI.create(MicroCast.addressOf(service)).getAuthority();
-        var caller = cast.go(release, "stream", "-address", address);
-        caller.expect("ready");
+        var caller = cast.go(release, "stream", "-address", address).ready();
         caller.tell("chat a wait");
         caller.expect("answer\tHello a");
 
@@ -178,11 +152,8 @@ class GoMicroStreamsTest {
     @EnumSource(names = "MICRO1")
     void aServiceOfGoMicroStreamsToAJavaClient(GoMicro release) {
         var client = clientOf(cast.greeter(release));
-        var call =
-                Call.of("Count", "POST", "/count")
-                        .procedure("Greeter.Count", Passing.BODY)
-                        .body("request", TEXTS, Map.of("name", "10"));
-        try (var numbers = client.items(call, TEXTS)) {
+
+        try (var numbers = client.items(GreeterNode.counting(10), TEXTS)) {
             for (int i = 1; i <= 10; i++) {
                 assertThat(numbers.next()).isEqualTo(GreeterNode.greeting("" + i));
             }

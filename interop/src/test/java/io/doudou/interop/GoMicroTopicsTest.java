@@ -39,7 +39,7 @@ class GoMicroTopicsTest {
     void aJavaListenerHearsMessagesThatAProgramInGoPublishes(GoMicro release) {
         var java = java();
         listen(java, "tickets");
-        var go = ready(cast.go(release, "parcels"));
+        var go = cast.go(release, "parcels").ready();
         for (int i = 0; i < 50; i++) {
             go.tell("publish 7");
             go.expect("(published|error)\t.*");
@@ -125,15 +125,10 @@ class GoMicroTopicsTest {
     }
 
     private Program go(GoMicro release) {
-        return ready(cast.go(release, "pubsub"));
+        return cast.go(release, "pubsub").ready();
     }
 
     private Program java() {
-        return ready(cast.java(TopicsPeer.class, Map.of()));
-    }
-
-    private static Program ready(Program program) {
-        program.expect("ready");
-        return program;
+        return cast.java(TopicsPeer.class, Map.of()).ready();
     }
 }

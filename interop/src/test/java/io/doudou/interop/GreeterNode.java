@@ -1,26 +1,23 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
 import static io.doudou.interop.Commands.report;
 
 import io.doudou.app.Application;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.stream.IntStream;
 
 /**
@@ -30,11 +27,6 @@ import java.util.stream.IntStream;
  * end of the input, stops the program gracefully.
  */
 final class GreeterNode {
-
-    static final JsonCodec<Map<String, String>> TEXTS =
-            JsonCodec.of(
-                    in -> in.map(JsonReader::string),
-                    (out, map) -> out.map(map, JsonWriter::value));
 
     private GreeterNode() {}
 
@@ -51,36 +43,21 @@ final class GreeterNode {
 
     static Routes greeter() {
         return Routes.of("greeter", GreeterNode.class)
-                .route(
-                        Route.of("Hello", "POST", "/hello", GreeterNode::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Greeter.Hello", Passing.BODY))
-                .route(
-                        Route.of("Count", "POST", "/count", GreeterNode::count)
-                                .consuming(MediaType.JSON)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Count", Passing.BODY))
-                .route(
-                        Route.of("Chat", "POST", "/chat", GreeterNode::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Greeter.Chat", Passing.BODY))
+                .route(Procedures.unary("Greeter.Hello", GreeterNode::hello))
+                .route(Procedures.serverStream("Greeter.Count", GreeterNode::count))
+                .route(Procedures.bidirectional("Greeter.Chat", GreeterNode::chat))
                 // Stands in for generated code.
                 .documented(GreeterNode.class::getResourceAsStream);
     }
 
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         return Response.json(TEXTS, greeting("Hello " + body.get("name") + " of Java"));
     }
 
     /** Streams as many greetings as the name says. */
     static Response count(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         var numbers = IntStream.rangeClosed(1, Integer.parseInt(body.get("name"))).boxed();
         return Response.items(
                 request, TEXTS, Source.of(numbers.map(each -> greeting("" + each)).toList()));
@@ -118,6 +95,25 @@ final class GreeterNode {
                         .procedure("Greeter.Hello", Passing.BODY)
                         .body("request", TEXTS, Map.of("name", name));
         return greeter.json(call, TEXTS).get("greeting");
+    }
+
+    static Call counting(int to) {
+        return Procedures.call("Greeter.Count").body("request", TEXTS, Map.of("name", "" + to));
+    }
+
+    static Call chatting(Source<Map<String, String>> names) {
+        return Procedures.call("Greeter.Chat").items("names", TEXTS, names);
+    }
+
+    /** A chat that sends each name as soon as it is in the queue, and never ends. */
+    static Call chatting(BlockingQueue<String> names) {
+        return chatting(
+                Source.from(
+                        sink -> {
+                            while (true) {
+                                sink.put(Map.of("name", names.take()));
+                            }
+                        }));
     }
 
     private static String answer(ServiceClient greeter, String line) {

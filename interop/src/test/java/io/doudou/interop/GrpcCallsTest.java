@@ -1,24 +1,22 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
 import io.doudou.http.Call;
-import io.doudou.http.Handler;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
@@ -44,8 +42,6 @@ import java.util.stream.Stream;
 /** grpc-go programs, and go-micro's gRPC client and server, exchange calls with Java. */
 class GrpcCallsTest {
 
-    private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
-
     private static final ServiceShapes SHAPES =
             ServiceShapes.of("greeter")
                     .record("HelloRequest")
@@ -65,27 +61,16 @@ class GrpcCallsTest {
 
     private Routes greeter() {
         return Routes.of("greeter", GrpcCallsTest.class)
-                .route(post("Hello", GrpcCallsTest::hello))
-                .route(post("Wait", this::await))
-                .route(post("Count", GreeterNode::count).producing(MediaType.ITEMS))
-                .route(post("Join", GrpcCallsTest::join).consuming(MediaType.ITEMS))
-                .route(
-                        post("Chat", GreeterNode::chat)
-                                .consuming(MediaType.ITEMS)
-                                .producing(MediaType.ITEMS))
+                .route(Procedures.unary("Greeter.Hello", GrpcCallsTest::hello))
+                .route(Procedures.unary("Greeter.Wait", this::await))
+                .route(Procedures.serverStream("Greeter.Count", GreeterNode::count))
+                .route(Procedures.clientStream("Greeter.Join", GrpcCallsTest::join))
+                .route(Procedures.bidirectional("Greeter.Chat", GreeterNode::chat))
                 .shaped(() -> SHAPES);
     }
 
-    private static Route post(String name, Handler handler) {
-        return Route.of(name, "POST", "/" + name, handler)
-                .consuming(MediaType.JSON)
-                .procedure("Greeter." + name, Passing.BODY);
-    }
-
     private static Response hello(Request request) {
-        var input = Input.of(request);
-        var body = input.body("request", TEXTS);
-        input.throwIfInvalid();
+        var body = Procedures.body(request, "request", TEXTS);
         return switch (body.getOrDefault("name", "")) {
             case "nobody" -> throw new Fault(404, "greeter.unknown", "there is <nobody> at 100 %");
             case "invalid" ->
@@ -125,9 +110,7 @@ class GrpcCallsTest {
     private Program caller(String... more) {
         var arguments = new ArrayList<>(List.of("-address", cast.serving(greeter())));
         arguments.addAll(List.of(more));
-        var caller = cast.grpc("call", arguments.toArray(String[]::new));
-        caller.expect("ready");
-        return caller;
+        return cast.grpc("call", arguments.toArray(String[]::new)).ready();
     }
 
     @ParameterizedTest
@@ -206,8 +189,7 @@ class GrpcCallsTest {
     @EnumSource
     void goMicrosGrpcClientCallsAJavaService(GoMicro release) {
         var address = cast.serving(greeter());
-        var caller = cast.go(release, "call", "-address", address, "-pair", "grpc");
-        caller.expect("ready");
+        var caller = cast.go(release, "call", "-address", address, "-pair", "grpc").ready();
         caller.tell("Greeter.Hello John");
         caller.expect("answer\tHello John");
         caller.tell("Greeter.Hello me");
@@ -271,8 +253,7 @@ class GrpcCallsTest {
     }
 
     private static Call streaming(String method) {
-        return Call.of(method, "POST", "/" + method)
-                .procedure("Greeter." + method, Passing.BODY, () -> SHAPES);
+        return Procedures.call("Greeter." + method, SHAPES);
     }
 
     private static Source<Map<String, String>> names(String... names) {
@@ -339,10 +320,7 @@ class GrpcCallsTest {
         var client = clientOf(cast.grpc("serve"));
         assertThatThrownBy(() -> hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "greeter.unknown", "there is <nobody>"));
-        var nope =
-                Call.of("Nope", "POST", "/Nope")
-                        .procedure("Greeter.Nope", Passing.BODY)
-                        .body("request", TEXTS, Map.of());
+        var nope = Procedures.call("Greeter.Nope").body("request", TEXTS, Map.of());
         assertThatThrownBy(() -> client.json(nope, TEXTS))
                 .isEqualTo(
                         new Fault(

@@ -1,19 +1,16 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.http.Body;
-import io.doudou.http.Handler;
 import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -21,19 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The published program grpcurl finds out what a Java service offers, and calls it. */
 @Timeout(600)
 class GrpcurlTest {
 
     private static final int NAME_CHARS_MAX = 100;
-
-    private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
 
     /** Message descriptors with one example of every construct. */
     private static final ServiceShapes SHAPES =
@@ -81,20 +74,11 @@ class GrpcurlTest {
         address =
                 cast.serving(
                         Routes.of("greeter", GrpcurlTest.class)
-                                .route(post("Hello", GrpcurlTest::hello))
-                                .route(post("Count", GreeterNode::count).producing(MediaType.ITEMS))
-                                .route(
-                                        post("Chat", GreeterNode::chat)
-                                                .consuming(MediaType.ITEMS)
-                                                .producing(MediaType.ITEMS))
-                                .route(post("Echo", GrpcurlTest::echo))
+                                .route(Procedures.unary("Greeter.Hello", GrpcurlTest::hello))
+                                .route(Procedures.serverStream("Greeter.Count", GreeterNode::count))
+                                .route(Procedures.bidirectional("Greeter.Chat", GreeterNode::chat))
+                                .route(Procedures.unary("Greeter.Echo", GrpcurlTest::echo))
                                 .shaped(() -> SHAPES));
-    }
-
-    private static Route post(String name, Handler handler) {
-        return Route.of(name, "POST", "/" + name, handler)
-                .consuming(MediaType.JSON)
-                .procedure("Greeter." + name, Passing.BODY);
     }
 
     private static Response hello(Request request) {
@@ -110,7 +94,7 @@ class GrpcurlTest {
     }
 
     /** Runs grpcurl and returns its output; the argument {@code @} stands for the address. */
-    private String grpcurl(String... words) throws IOException, InterruptedException {
+    private String grpcurl(String... words) {
         var program =
                 new GoBuild("grpcurl")
                         .folder("grpcurl")
@@ -120,16 +104,11 @@ class GrpcurlTest {
         for (var word : words) {
             command.add(word.equals("@") ? address : word);
         }
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (var output = process.getInputStream()) {
-            var said = new String(output.readAllBytes());
-            process.waitFor();
-            return said;
-        }
+        return CommandResult.of(command).output();
     }
 
     @Test
-    void itListsAndDescribesWhatThereIs() throws Exception {
+    void itListsAndDescribesWhatThereIs() {
         assertThat(grpcurl("@", "list").lines())
                 .containsExactly(
                         "grpc.health.v1.Health",
@@ -171,7 +150,7 @@ class GrpcurlTest {
      * Interfaces of one package share types like this; {@code protoc} reads their files together.
      */
     @Test
-    void whatTwoServicesShareIsDescribedOnceAndWhatTheyDoNotTwice() throws Exception {
+    void whatTwoServicesShareIsDescribedOnceAndWhatTheyDoNotTwice() {
         address = cast.serving(sharing("Users", "Find"), sharing("Orders", "Buyer"));
         assertThat(grpcurl("@", "list")).contains("shop.Orders", "shop.Users");
         assertThat(grpcurl("@", "describe", "shop.Users"))
@@ -202,10 +181,7 @@ class GrpcurlTest {
                         .procedure(service + "." + method, "GetRequest", "Person")
                         .build();
         return Routes.of("shop", GrpcurlTest.class)
-                .route(
-                        Route.of(method, "POST", "/" + method, GrpcurlTest::within)
-                                .consuming(MediaType.JSON)
-                                .procedure(service + "." + method, Passing.BODY))
+                .route(Procedures.unary(service + "." + method, GrpcurlTest::within))
                 .shaped(() -> shapes);
     }
 
@@ -217,7 +193,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void itCallsMethodsOfAllKindsWithoutAnyFile() throws Exception {
+    void itCallsMethodsOfAllKindsWithoutAnyFile() {
         assertThat(grpcurl("-d", "{\"name\":\"John\"}", "@", "shop.greeting.Greeter/Hello"))
                 .contains("\"greeting\": \"Hello John\"");
         assertThat(grpcurl("-d", "{\"name\":\"3\"}", "@", "shop.greeting.Greeter/Count"))
@@ -232,7 +208,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void itShowsTheDetailsOfErrors() throws Exception {
+    void itShowsTheDetailsOfErrors() {
         assertThat(grpcurl("-d", "{\"name\":\"no\"}", "@", "shop.greeting.Greeter/Chat"))
                 .contains("\"reason\": \"no\"", "\"domain\": \"greeter\"", "\"code\": 403")
                 .doesNotContain("@value");
@@ -243,7 +219,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void whatItSaysInEveryTypeComesBack() throws Exception {
+    void whatItSaysInEveryTypeComesBack() {
         var owner =
                 """
                 {"id":"9007199254740993","nickName":"","pets":[{"Cat":{"lives":9}}],
@@ -266,7 +242,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void itAsksHowTheProgramIs() throws Exception {
+    void itAsksHowTheProgramIs() {
         var check = "grpc.health.v1.Health/Check";
         assertThat(grpcurl("@", check)).contains("\"status\": \"SERVING\"");
         assertThat(grpcurl("-d", "{\"service\":\"shop.greeting.Greeter\"}", "@", check))

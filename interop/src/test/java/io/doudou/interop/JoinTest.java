@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,12 +14,7 @@ class JoinTest {
 
     private static final String UNREST = "(suspect|leave|conflict|update)\t.*";
 
-    private final Cast cast = new Cast();
-
-    @AfterEach
-    void end() {
-        cast.close();
-    }
+    @AutoClose private final Cast cast = new Cast();
 
     @ParameterizedTest
     @EnumSource

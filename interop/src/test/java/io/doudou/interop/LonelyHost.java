@@ -3,8 +3,6 @@ package io.doudou.interop;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.Untested;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,28 +42,14 @@ final class LonelyHost implements AutoCloseable {
 
     @Override
     public void close() {
-        run(List.of("ip", "netns", "delete", name));
+        CommandResult.of(List.of("ip", "netns", "delete", name));
     }
 
     private void require(List<String> command) {
-        var refusal = run(command);
+        var refusal = CommandResult.of(command).failure();
         if (!refusal.isEmpty()) {
             close();
             Untested.because("no namespaces for networks here: " + refusal);
-        }
-    }
-
-    /** Runs a command; returns the error, or empty on success. */
-    private static String run(List<String> command) {
-        try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            var output = new String(process.getInputStream().readAllBytes());
-            return process.waitFor() == 0 ? "" : String.join(" ", command) + ": " + output.strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "interrupted";
         }
     }
 }

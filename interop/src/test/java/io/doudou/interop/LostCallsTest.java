@@ -157,18 +157,18 @@ class LostCallsTest {
 
     private Program start(int number) {
         var at = number == 0 ? seed : cast.address();
-        var colon = at.lastIndexOf(':');
+
         // A build that runs in the background ignores SIGINT, and child processes inherit that.
         var command = new ArrayList<>(List.of("env", "--default-signal=INT"));
         command.addAll(Program.java(ServiceNode.class, "-Xmx128m"));
         command.addAll(
                 List.of(
-                        "--host=" + at.substring(0, colon),
+                        "--host=" + Peer.host(at),
                         "--port=0",
                         "--mode=micro",
                         "--mem-name=node" + number,
-                        "--mem-bind=" + at.substring(0, colon),
-                        "--mem-port=" + at.substring(colon + 1),
+                        "--mem-bind=" + Peer.host(at),
+                        "--mem-port=" + Peer.port(at),
                         "--mem-seed=" + seed));
         var node = Program.startLogging("service" + number, command);
         try {
@@ -182,7 +182,7 @@ class LostCallsTest {
 
     private Application caller() {
         var at = cast.address();
-        var colon = at.lastIndexOf(':');
+
         var settings =
                 Map.of(
                         "GDD_MODE",
@@ -190,9 +190,9 @@ class LostCallsTest {
                         "GDD_MEM_NAME",
                         "caller",
                         "GDD_MEM_BIND",
-                        at.substring(0, colon),
+                        Peer.host(at),
                         "GDD_MEM_PORT",
-                        at.substring(colon + 1),
+                        Peer.port(at),
                         "GDD_MEM_SEED",
                         seed);
         return Application.with(Settings.load(new String[0], settings, Path.of("target")));

@@ -1,5 +1,7 @@
 package io.doudou.interop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
@@ -17,8 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -30,7 +30,6 @@ class LostSystemTest {
     private static final Duration BACK = Duration.ofSeconds(5);
     private static final Duration WINDOW = Duration.ofSeconds(1);
     private static final int PER_SECOND = 100;
-    private static final long RETRY_NANOS = 20_000_000;
 
     /** A share of one CPU: more than an idle JVM uses, less than a spinning one. */
     private static final double IDLE_SHARE_MAX = 0.05;
@@ -61,7 +60,7 @@ class LostSystemTest {
         awaitNodes(kind, 2);
         try (var caller = Application.with(settings())) {
             var client = caller.client("hellosvc");
-            eventually(() -> isAnswered(client));
+            SteadyCalls.awaitFound(client);
             losesNothing(
                     client,
                     calls -> {
@@ -69,8 +68,8 @@ class LostSystemTest {
                         calls.go(PER_SECOND);
                         other.kill();
                     });
-            eventually(() -> cpuShare(survivor) < IDLE_SHARE_MAX);
-            eventually(() -> cpuShare(waiting) < IDLE_SHARE_MAX);
+            eventually(Program.PATIENCE, () -> survivor.cpuShare(WINDOW) < IDLE_SHARE_MAX);
+            eventually(Program.PATIENCE, () -> waiting.cpuShare(WINDOW) < IDLE_SHARE_MAX);
             losesNothing(
                     client,
                     calls -> {
@@ -94,14 +93,6 @@ class LostSystemTest {
         }
     }
 
-    private static boolean isAnswered(ServiceClient client) {
-        try {
-            return client.json(SteadyCalls.hello("GET"), ServiceNode.TEXT).equals("hello");
-        } catch (ServiceException notYet) {
-            return false;
-        }
-    }
-
     private Program startNode(String name) {
         var node = start(name, ServiceNode.class, "--host=127.0.0.1", "--port=0");
         node.expect(".*listening on .*", Program.START_MAX);
@@ -111,7 +102,7 @@ class LostSystemTest {
     /** A program that has called the service, and may do so again at any time. */
     private Program startCaller() {
         var caller = start("caller", SteadyCaller.class);
-        caller.expect("ready", Program.START_MAX);
+        caller.ready();
         caller.tell("finish");
         caller.expect("calls\t.*");
         return caller;
@@ -133,7 +124,7 @@ class LostSystemTest {
     /** Waits until a newly opened registry lists at least this many nodes. */
     private void awaitNodes(SystemHost.Kind kind, int count) {
         try (var registry = kind.open(settings())) {
-            eventually(() -> count(registry) >= count);
+            eventually(Program.PATIENCE, () -> count(registry) >= count);
         }
     }
 
@@ -144,20 +135,6 @@ class LostSystemTest {
                     .sum();
         } catch (ServiceException notYet) {
             return 0;
-        }
-    }
-
-    private static double cpuShare(Program program) {
-        var before = program.cpu();
-        LockSupport.parkNanos(WINDOW.toNanos());
-        return (double) program.cpu().minus(before).toNanos() / WINDOW.toNanos();
-    }
-
-    private static void eventually(BooleanSupplier holds) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
-        while (!holds.getAsBoolean()) {
-            assertThat(System.nanoTime() - until).as("patience").isNegative();
-            LockSupport.parkNanos(RETRY_NANOS);
         }
     }
 }

@@ -53,8 +53,7 @@ class MdnsTest {
     @ParameterizedTest
     @EnumSource
     void aNodeInGoThatStopsIsGoneAtOnce(GoMicro release) {
-        var go = go(release, "serve");
-        go.expect("ready\t.*");
+        var go = go(release, "serve").ready();
         var java = java();
         java.tell("watch greeter");
         java.expect("seen\tgreeter.*");
@@ -67,8 +66,7 @@ class MdnsTest {
     @ParameterizedTest
     @EnumSource
     void aNodeInGoThatIsKilledIsGoneSoonAndItsSuccessorThere(GoMicro release) {
-        var go = go(release, "serve");
-        go.expect("ready\t.*");
+        var go = go(release, "serve").ready();
         var java = java();
         java.tell("watch greeter");
         java.expect("seen\tgreeter.*");
@@ -129,14 +127,14 @@ class MdnsTest {
         var go = go(release, "lookup", "-domain", "local");
         awaitNodes(go, "greeter", 1);
 
-        go(release, "serve", "-domain", "local", "-name", "localgreeter").expect("ready\t.*");
+        go(release, "serve", "-domain", "local", "-name", "localgreeter").ready();
         awaitNodes(java, "localgreeter", 1);
     }
 
     @Test
     void programsOfAllReleasesFindAllThatTheyCan() {
-        go(GoMicro.MICRO5, "serve").expect("ready\t.*");
-        go(GoMicro.MICRO1, "serve").expect("ready\t.*");
+        go(GoMicro.MICRO5, "serve").ready();
+        go(GoMicro.MICRO1, "serve").ready();
         var java = java();
         java.tell("register greeter 1 greeter-7 127.0.0.1:6060");
         java.expect("registered\t.*");
@@ -159,29 +157,20 @@ class MdnsTest {
     }
 
     private static void await(Program program, String command, String wanted) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
+
         var word = wanted.substring(0, wanted.indexOf('\t'));
-        while (true) {
-            program.tell(command);
-            var told = program.expect(word + "(\t.*)?");
-            if (told.matches(wanted)) {
-                return;
-            }
-            assertThat(System.nanoTime() - until).as(told + " instead of " + wanted).isNegative();
-        }
+        program.repeatUntil(command, word + "(\t.*)?", wanted);
     }
 
     private Program go(GoMicro release, String part, String... arguments) {
         var program = cast.go(release, part, arguments);
         if (part.equals("lookup")) {
-            program.expect("ready");
+            program.ready();
         }
         return program;
     }
 
     private Program java() {
-        var program = cast.java(MdnsPeer.class, Map.of());
-        program.expect("ready");
-        return program;
+        return cast.java(MdnsPeer.class, Map.of()).ready();
     }
 }

@@ -111,9 +111,7 @@ class MessageServerTest {
     }
 
     private Program peer() {
-        var peer = cast.java(TopicsPeer.class, system.environment(server), "--registry=memory");
-        peer.expect("ready");
-        return peer;
+        return cast.java(TopicsPeer.class, system.environment(server), "--registry=memory").ready();
     }
 
     /** Retries, because publishing may fail while the server restarts. */
@@ -133,17 +131,10 @@ class MessageServerTest {
     /** Waits for an idle measuring window, because a process may be busy at first. */
     private static void awaitIdle(Program program) {
         var until = System.nanoTime() + Program.PATIENCE.toNanos();
-        for (var share = share(program); share > IDLE_SHARE_MAX; share = share(program)) {
+        for (var share = program.cpuShare(WINDOW);
+                share > IDLE_SHARE_MAX;
+                share = program.cpuShare(WINDOW)) {
             assertThat(System.nanoTime() - until).as("still takes " + share).isNegative();
         }
-    }
-
-    private static double share(Program program) {
-        var before = program.cpu();
-        var end = System.nanoTime() + WINDOW.toNanos();
-        for (var left = WINDOW.toNanos(); left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
-        }
-        return (double) program.cpu().minus(before).toNanos() / WINDOW.toNanos();
     }
 }

@@ -1,7 +1,6 @@
 package io.doudou.interop;
 
 import io.doudou.app.Application;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
@@ -80,11 +79,9 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
 
     /** Creates an application in this process, without starting it. */
     Application application(Map<String, String> environment) {
-        var settings =
-                Settings.load(new String[0], environment, Path.of("target"))
-                        .with(HttpOptions.HOST, "127.0.0.1")
-                        .with(HttpOptions.PORT, 0);
-        var application = Application.with(settings);
+        var application =
+                Application.onFreePort(
+                        Settings.load(new String[0], environment, Path.of("target")));
         running.push(application);
         return application;
     }
@@ -111,7 +108,7 @@ final class MicroCast implements AfterEachCallback, AutoCloseable {
 
     /** The host and port in the line with which a program reports that it is ready. */
     static String addressOf(Program program) {
-        return program.expect("ready\t.*").split("\t")[1];
+        return program.expect("ready\t.*", Program.START_MAX).split("\t")[1];
     }
 
     @Override

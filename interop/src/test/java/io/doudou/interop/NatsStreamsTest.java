@@ -1,18 +1,17 @@
 package io.doudou.interop;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
-import io.doudou.http.Call;
-import io.doudou.http.Passing;
 import io.doudou.http.ServiceClient;
-import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,17 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.locks.LockSupport;
 
 /** Methods that stream between processes that reach each other over NATS only. */
 @Timeout(120)
 class NatsStreamsTest {
 
-    private static final JsonCodec<Map<String, String>> TEXTS = GreeterNode.TEXTS;
-    private static final long RETRY_NANOS = 20_000_000;
-
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
-    private SystemHost server;
+    @AutoClose private SystemHost server;
     private Program service;
     private ServiceClient client;
 
@@ -40,17 +35,9 @@ class NatsStreamsTest {
     void startAll() {
         server = SystemHost.start(SystemHost.Kind.NATS);
         service = cast.java(GreeterNode.class, settings(), "serve");
-        service.expect("ready\t.*");
+        service.ready();
         client = cast.application(settings()).client("greeter");
         awaitAnswer();
-    }
-
-    @AfterEach
-    void stopServer() {
-        cast.close();
-        if (server != null) {
-            server.close();
-        }
     }
 
     private Map<String, String> settings() {
@@ -60,34 +47,9 @@ class NatsStreamsTest {
                 "GDD_NATS_SERVERS", server.address());
     }
 
-    private static Call counting(int to) {
-        return Call.of("Count", "POST", "/count")
-                .procedure("Greeter.Count", Passing.BODY)
-                .body("request", TEXTS, Map.of("name", "" + to));
-    }
-
-    private static Call chatting(Source<Map<String, String>> names) {
-        return Call.of("Chat", "POST", "/chat")
-                .procedure("Greeter.Chat", Passing.BODY)
-                .items("names", TEXTS, names);
-    }
-
-    private static Source<Map<String, String>> saying(LinkedBlockingQueue<String> names) {
-        return Source.from(
-                sink -> {
-                    while (true) {
-                        sink.put(Map.of("name", names.take()));
-                    }
-                });
-    }
-
     /** Waits until the service can be called, which may take a moment after its server is back. */
     private void awaitAnswer() {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
-        while (!isAnswered()) {
-            assertThat(System.nanoTime() - until).as("patience").isNegative();
-            LockSupport.parkNanos(RETRY_NANOS);
-        }
+        eventually(Program.PATIENCE, this::isAnswered);
     }
 
     private boolean isAnswered() {
@@ -100,7 +62,7 @@ class NatsStreamsTest {
 
     private List<String> counted(int to) {
         var numbers = new ArrayList<String>();
-        try (var answers = client.items(counting(to), TEXTS)) {
+        try (var answers = client.items(GreeterNode.counting(to), TEXTS)) {
             answers.forEach(answer -> numbers.add(answer.get("greeting")));
         }
         return numbers;
@@ -118,7 +80,7 @@ class NatsStreamsTest {
     @Test
     void eachNameGetsItsResponseBeforeTheNextAndAFaultKeepsItsDetails() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(names)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
             for (int i = 0; i < 10; i++) {
                 names.add("x" + i);
                 assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
@@ -131,7 +93,7 @@ class NatsStreamsTest {
     @Test
     void streamsBreakWithTheServerAndNewOnesBeginWhenItIsBack() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(names)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
             assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             server.kill();
@@ -147,7 +109,7 @@ class NatsStreamsTest {
     @Test
     void aServiceThatIsKilledInTheMiddleOfAStreamIsNoticed() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(chatting(saying(names)), TEXTS)) {
+        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
             assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             service.kill();

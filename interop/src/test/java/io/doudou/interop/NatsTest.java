@@ -2,9 +2,10 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -21,8 +22,8 @@ class NatsTest {
     private static final Map<String, String> OVER_NATS =
             Map.of("GDD_TRANSPORT", "nats", "GDD_NATS_FORM", "micro");
 
-    private final MicroCast cast = MicroCast.atAddresses();
-    private SystemHost server;
+    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @AutoClose private SystemHost server;
     private String address;
 
     @BeforeEach
@@ -31,54 +32,43 @@ class NatsTest {
         address = server.address();
     }
 
-    @AfterEach
-    void end() throws Exception {
-        cast.close();
-        if (server != null) {
-            server.close();
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
         java("serve");
-        var lookup = go(release, "lookup");
-        lookup.expect("ready");
+        var lookup = go(release, "lookup").ready();
         lookup.tell("lookup greeter");
         lookup.expect("node\tgreeter-.*\"protocol\":\"mucp\".*");
         lookup.tell("list");
         lookup.expect("services\t(.*\t)?greeter");
 
-        var caller = go(release, "call");
-        caller.expect("ready");
-        awaitAnswer(caller, "Greeter.Hello John", "answer\tHello John of Java");
+        var caller = go(release, "call").ready();
+        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(GoMicro release) {
-        go(release, "serve").expect("ready\t.*");
+        go(release, "serve").ready();
 
-        awaitAnswer(java("call"), "John", "answer\tHello John");
+        java("call").awaitAnswer("John", "answer\tHello John");
     }
 
     /** The two sides reach each other only through the server. */
     @Test
     void aProgramOfGoMicroCallsAJavaServiceOverNats() {
         java("serve", OVER_NATS);
-        var caller = go(GoMicro.MICRO5, "call", "-pair", "nats");
-        caller.expect("ready");
-        awaitAnswer(caller, "Greeter.Hello John", "answer\tHello John of Java");
+        var caller = go(GoMicro.MICRO5, "call", "-pair", "nats").ready();
+        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
         caller.tell("Greeter.Nope John");
         caller.expect("error\t.*can't find method Nope.*");
     }
 
     @Test
     void aJavaProgramCallsAServiceOfGoMicroOverNats() {
-        go(GoMicro.MICRO5, "serve", "-pair", "nats", "-address", ":0").expect("ready\t.*");
+        go(GoMicro.MICRO5, "serve", "-pair", "nats", "-address", ":0").ready();
         var caller = java("call", OVER_NATS);
-        awaitAnswer(caller, "John", "answer\tHello John");
+        caller.awaitAnswer("John", "answer\tHello John");
         caller.tell("nobody");
         caller.expect("error\t.*there is <nobody>.*");
     }
@@ -102,8 +92,7 @@ class NatsTest {
                 .serve(new Parcels().routes())
                 .subscribe(Parcels.listeners(heard::add))
                 .start();
-        var caller = go(GoMicro.MICRO5, "parcels", "-pair", "nats");
-        caller.expect("ready");
+        var caller = go(GoMicro.MICRO5, "parcels", "-pair", "nats").ready();
 
         caller.tell("card 4711 1200");
         caller.expect("ticket\t1200");
@@ -130,23 +119,6 @@ class NatsTest {
         settings.put("GDD_NATS_SERVERS", address);
         settings.put("GDD_PORT", "0");
         settings.put("GDD_HOST", "127.0.0.1");
-        var program = cast.java(GreeterNode.class, settings, part);
-        program.expect("ready\t.*");
-        return program;
-    }
-
-    /** Retries, because a Go program waits only a tenth of a second for responses. */
-    static void awaitAnswer(Program caller, String command, String answer) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
-        while (true) {
-            caller.tell(command);
-            var told = caller.expect("(answer|error)\t.*");
-            if (told.equals(answer)) {
-                return;
-            }
-            if (System.nanoTime() - until >= 0) {
-                throw new AssertionError(told + " instead of " + answer);
-            }
-        }
+        return cast.java(GreeterNode.class, settings, part).ready();
     }
 }

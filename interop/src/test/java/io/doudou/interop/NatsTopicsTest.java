@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,23 +19,15 @@ import java.util.Map;
 @Timeout(300)
 class NatsTopicsTest {
 
-    private static final Duration SHORT = Duration.ofMillis(20);
     private static final Duration END = Duration.ofMillis(200);
 
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
     @TempDir private Path folder;
-    private SystemHost server;
+    @AutoClose private SystemHost server;
 
     @BeforeEach
     void startServer() {
         server = SystemHost.startNats(folder);
-    }
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @ParameterizedTest
@@ -94,12 +86,11 @@ class NatsTopicsTest {
     }
 
     private Program go(GoMicro release) {
-        return ready(cast.go(release, "pubsub", "-domain", "nats:" + server.address()));
+        return cast.go(release, "pubsub", "-domain", "nats:" + server.address()).ready();
     }
 
     private Program java(String delivery) {
-        return ready(
-                cast.java(
+        return cast.java(
                         TopicsPeer.class,
                         Map.of(),
                         "--host=127.0.0.1",
@@ -108,11 +99,7 @@ class NatsTopicsTest {
                         "--broker=nats",
                         "--nats-form=micro",
                         "--nats-delivery=" + delivery,
-                        "--nats-servers=" + server.address()));
-    }
-
-    private static Program ready(Program program) {
-        program.expect("ready");
-        return program;
+                        "--nats-servers=" + server.address())
+                .ready();
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Nodes advertise an address that others can reach, whatever networks their machine has. */
@@ -10,18 +10,13 @@ class OwnAddressTest {
 
     private static final String PORT = "GDD_MEM_PORT=7946";
 
-    private final Site site = new Site();
-
-    @AfterEach
-    void end() {
-        site.close();
-    }
+    @AutoClose private final Site site = new Site();
 
     @Test
     void machinesWithDockerCallEachOtherAndNotThemselves() {
         var one = site.host().on("lan", "10.9.0.1/24").through("lan", "10.9.0.254").docker(true);
         var two = site.host().on("lan", "10.9.0.2/24").through("lan", "10.9.0.254").docker(false);
-        Site.ready(one.serve("GDD_MEM_NAME=one", PORT));
+        one.serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946"));
     }
 
@@ -29,7 +24,7 @@ class OwnAddressTest {
     void machinesThatShareOneOfTheirNetworksCallEachOtherThere() {
         var one = site.host().on("lan", "10.9.0.1/24").on("own1", "192.168.122.1/24");
         var two = site.host().on("lan", "10.9.0.2/24").on("own2", "192.168.122.1/24");
-        Site.ready(one.through("lan", "10.9.0.254").serve("GDD_MEM_NAME=one", PORT));
+        one.through("lan", "10.9.0.254").serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946"));
     }
 
@@ -37,7 +32,7 @@ class OwnAddressTest {
     void machinesWithIp6OnlyCallEachOther() {
         var one = site.host().on("lan", "fd00::1/64").through("lan", "fd00::ff").docker(true);
         var two = site.host().on("lan", "fd00::2/64").docker(true);
-        Site.ready(one.serve("GDD_MEM_NAME=one", PORT));
+        one.serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=[fd00::1]:7946"));
     }
 
@@ -45,7 +40,7 @@ class OwnAddressTest {
     void aSecondNodeOfAMachineNeedsOnlyAnotherPortEvenWhereNoNameResolves() {
         var one = site.host().on("lan", "10.9.0.1/24").knowing("");
         var first = one.serve(PORT);
-        Site.ready(first).expect(".* [A-Za-z0-9_.-]+-7946: listens on .*");
+        first.ready().expect(".* [A-Za-z0-9_.-]+-7946: listens on .*");
         var second = one.call("GDD_PORT=6061", "GDD_MEM_SEED=127.0.0.1:7946");
         assertCalls(second);
         assertThat(second.told(".*two nodes are named.*")).isEmpty();
@@ -86,8 +81,8 @@ class OwnAddressTest {
         var one = site.host().on("lan", "10.9.0.1/24").knowing("10.9.0.1 one.internal");
         var two = site.host().on("lan", "10.9.0.2/24").knowing("");
         var server = one.serve(PORT, "GDD_HTTP_ADVERTISE=one.internal");
-        Site.ready(server);
-        var caller = Site.ready(two.call("GDD_MEM_SEED=10.9.0.1:7946"));
+        server.ready();
+        var caller = two.call("GDD_MEM_SEED=10.9.0.1:7946").ready();
         caller.ask("John", "(answer|error)");
         server.expect(
                 ".*cannot call this service at its announced address http://one.internal:6060.*:"
@@ -95,7 +90,7 @@ class OwnAddressTest {
     }
 
     private static void assertCalls(Program caller) {
-        assertThat(Site.ready(caller).ask("John", "(answer|error)"))
+        assertThat(caller.ready().ask("John", "(answer|error)"))
                 .containsExactly("answer", "Hello John of Java");
     }
 }

@@ -82,10 +82,7 @@ final class Parcels {
     Routes routes() {
         return Routes.of("parcels.v1", Parcels.class)
                 .shaped(() -> SHAPES)
-                .route(
-                        Route.of("Send", "POST", "/send", this::send)
-                                .consuming(MediaType.JSON)
-                                .procedure("Parcels.Send", Passing.BODY))
+                .route(Procedures.unary("Parcels.Send", this::send))
                 .route(
                         Route.of("Parcel", "GET", "/parcel", this::getParcel)
                                 .procedure("Parcels.GetParcel", Passing.NAMED))
@@ -94,16 +91,11 @@ final class Parcels {
                                 .consuming(MediaType.ITEMS)
                                 .producing(MediaType.ITEMS)
                                 .procedure("Parcels.SendMany", Passing.BODY))
-                .route(
-                        Route.of("Pack", "POST", "/pack", Parcels::pack)
-                                .consuming(MediaType.JSON)
-                                .procedure("Parcels.Pack", Passing.BODY));
+                .route(Procedures.unary("Parcels.Pack", Parcels::pack));
     }
 
     private Response send(Request request) {
-        var input = Input.of(request);
-        var parcel = input.body("request", PARCEL);
-        input.throwIfInvalid();
+        var parcel = Procedures.body(request, "request", PARCEL);
         kept.put(parcel.grams(), parcel);
         return Response.json(request, TICKET, parcel.grams());
     }
@@ -122,9 +114,7 @@ final class Parcels {
     }
 
     private static Response pack(Request request) {
-        var input = Input.of(request);
-        var bag = input.body("request", BAG);
-        input.throwIfInvalid();
+        var bag = Procedures.body(request, "request", BAG);
         return Response.json(request, BAG, bag);
     }
 
@@ -135,9 +125,7 @@ final class Parcels {
 
     /** The call that a generated client would create. */
     static <T> Call call(String method, JsonCodec<T> codec, T value) {
-        return Call.of(method, "POST", "/" + method)
-                .procedure("Parcels." + method, Passing.BODY, () -> SHAPES)
-                .body("request", codec, value);
+        return Procedures.call("Parcels." + method, SHAPES).body("request", codec, value);
     }
 
     static Call sendMany(Source<Parcel> parcels) {

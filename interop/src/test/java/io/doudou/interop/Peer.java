@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -23,7 +24,7 @@ final class Peer implements AutoCloseable {
     private Peer(String name, Program program) {
         this.name = name;
         this.program = program;
-        this.address = program.expect("(ready|failed)\t.*").split("\t")[1];
+        this.address = program.expect("(ready|failed)\t.*", Program.START_MAX).split("\t")[1];
     }
 
     /**
@@ -72,19 +73,19 @@ final class Peer implements AutoCloseable {
 
     private static Map<String, String> javaSettings(
             String name, String at, Map<String, String> settings) {
-        var all = new java.util.TreeMap<>(settings);
+        var all = new TreeMap<>(settings);
         all.put("GDD_MEM_NAME", name);
         all.putIfAbsent("GDD_MEM_BIND", host(at));
         all.put("GDD_MEM_PORT", all.containsKey("GDD_MEM_HOST") ? "0" : port(at));
         return all;
     }
 
-    private static String host(String at) {
+    static String host(String at) {
         var host = at.substring(0, at.lastIndexOf(':'));
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    private static String port(String at) {
+    static String port(String at) {
         return at.substring(at.lastIndexOf(':') + 1);
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.interop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.testkit.JavaLauncher;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -236,6 +239,35 @@ final class Program implements AutoCloseable {
         return List.of(expect(word + "(\t.*)?").split("\t"));
     }
 
+    /**
+     * Repeats a call until it has this reply, because on a busy machine a look-up may miss a node:
+     * Go programs wait only a tenth of a second for responses.
+     */
+    void awaitAnswer(String command, String answer) {
+        repeatUntil(command, "(answer|error)\t.*", Pattern.quote(answer));
+    }
+
+    /**
+     * Repeats a command until its reply, which matches {@code any}, also matches {@code wanted}.
+     */
+    void repeatUntil(String command, String any, String wanted) {
+        var until = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            tell(command);
+            var told = expect(any);
+            if (told.matches(wanted)) {
+                return;
+            }
+            assertThat(System.nanoTime() - until).as(told + " instead of " + wanted).isNegative();
+        }
+    }
+
+    /** Waits until it reports that it is ready, which can take a JVM long on a busy machine. */
+    Program ready() {
+        expect("ready.*", START_MAX);
+        return this;
+    }
+
     /** Waits for a line that matches, and takes it. */
     String expect(String pattern) {
         return expect(pattern, PATIENCE);
@@ -342,8 +374,18 @@ final class Program implements AutoCloseable {
         return running.pid();
     }
 
+    /** The share of one CPU that it uses during this time. */
+    double cpuShare(Duration window) {
+        var before = cpu();
+        var end = System.nanoTime() + window.toNanos();
+        for (var left = window.toNanos(); left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+        return (double) cpu().minus(before).toNanos() / window.toNanos();
+    }
+
     /** The CPU time that it has used so far. */
-    Duration cpu() {
+    private Duration cpu() {
         return ProcessHandle.of(pid()).orElseThrow().info().totalCpuDuration().orElseThrow();
     }
 

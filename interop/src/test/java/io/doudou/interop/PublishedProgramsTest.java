@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,12 +23,7 @@ class PublishedProgramsTest {
     private static final RequiredTool ALERTMANAGER = RequiredTool.debian("prometheus-alertmanager");
     private static final RequiredTool SERF = RequiredTool.debian("serf");
 
-    private final Cast cast = new Cast();
-
-    @AfterEach
-    void end() {
-        cast.close();
-    }
+    @AutoClose private final Cast cast = new Cast();
 
     @Test
     void alertmanagerJoinsAJavaNode(@TempDir Path folder) throws IOException, InterruptedException {

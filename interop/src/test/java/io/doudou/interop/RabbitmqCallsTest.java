@@ -1,6 +1,6 @@
 package io.doudou.interop;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,8 +22,8 @@ class RabbitmqCallsTest {
 
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
     @TempDir private static Path folder;
-    private static SystemHost registry;
-    private static SystemHost server;
+    @AutoClose private static SystemHost registry;
+    @AutoClose private static SystemHost server;
 
     @BeforeAll
     static void startServers() {
@@ -31,23 +31,12 @@ class RabbitmqCallsTest {
         server = SystemHost.startRabbitmq(folder);
     }
 
-    @AfterAll
-    static void stopServers() {
-        if (server != null) {
-            server.close();
-        }
-        if (registry != null) {
-            registry.close();
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroCallsAJavaService(GoMicro release) {
         java("serve");
-        var caller = go(release, "call");
-        caller.expect("ready");
-        NatsTest.awaitAnswer(caller, "Greeter.Hello John", "answer\tHello John of Java");
+        var caller = go(release, "call").ready();
+        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
         caller.tell("Greeter.Nope John");
         caller.expect("error\t.*can't find method Nope.*");
         caller.tell("Greeter.Hello Ada");
@@ -57,11 +46,11 @@ class RabbitmqCallsTest {
     @ParameterizedTest
     @EnumSource
     void severalJavaProgramsCallAServiceOfGoMicro(GoMicro release) {
-        go(release, "serve", "-address", ":0").expect("ready\t.*");
+        go(release, "serve", "-address", ":0").ready();
         var first = java("call");
-        NatsTest.awaitAnswer(first, "John", "answer\tHello John");
+        first.awaitAnswer("John", "answer\tHello John");
         var second = java("call");
-        NatsTest.awaitAnswer(second, "Ada", "answer\tHello Ada");
+        second.awaitAnswer("Ada", "answer\tHello Ada");
         first.tell("nobody");
         first.expect("error\t.*there is <nobody>.*");
     }
@@ -83,8 +72,6 @@ class RabbitmqCallsTest {
                         "GDD_RABBITMQ_ADDRESS", server.address(),
                         "GDD_PORT", "0",
                         "GDD_HOST", "127.0.0.1");
-        var program = cast.java(GreeterNode.class, settings, part);
-        program.expect("ready\t.*");
-        return program;
+        return cast.java(GreeterNode.class, settings, part).ready();
     }
 }

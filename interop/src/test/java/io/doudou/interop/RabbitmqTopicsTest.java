@@ -1,6 +1,6 @@
 package io.doudou.interop;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,38 +19,31 @@ class RabbitmqTopicsTest {
 
     @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
     @TempDir private Path folder;
-    private SystemHost server;
+    @AutoClose private SystemHost server;
 
     @BeforeEach
     void startServer() {
         server = SystemHost.startRabbitmq(folder);
     }
 
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
-
     /** The program in Go comes first, and creates the exchange with its own properties. */
     @Test
     void programsInGoAndJavaHearEachOther() {
         var go =
-                cast.go(GoMicro.MICRO5, "pubsub", "-domain", "rabbitmq:amqp://" + server.address());
-        go.expect("ready");
+                cast.go(GoMicro.MICRO5, "pubsub", "-domain", "rabbitmq:amqp://" + server.address())
+                        .ready();
         go.tell("subscribe orders");
         go.expect("subscribed\t.*");
         var java =
                 cast.java(
-                        TopicsPeer.class,
-                        Map.of(),
-                        "--host=127.0.0.1",
-                        "--port=0",
-                        "--registry=memory",
-                        "--broker=rabbitmq",
-                        "--rabbitmq-address=" + server.address());
-        java.expect("ready");
+                                TopicsPeer.class,
+                                Map.of(),
+                                "--host=127.0.0.1",
+                                "--port=0",
+                                "--registry=memory",
+                                "--broker=rabbitmq",
+                                "--rabbitmq-address=" + server.address())
+                        .ready();
         java.tell("subscribe orders billing");
         java.expect("subscribed\t.*");
         go.tell("publish orders 1");

@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,12 +15,7 @@ class SecrecyTest {
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
     private static final String OTHER_KEY = "f0f1f2f3f4f5f6f7f8f9fafbfcfdfeff";
 
-    private final Cast cast = new Cast();
-
-    @AfterEach
-    void end() {
-        cast.close();
-    }
+    @AutoClose private final Cast cast = new Cast();
 
     @ParameterizedTest
     @CsvSource({"CURRENT,true,false", "CURRENT,false,true", "OLD,false,false", "OLD,true,true"})

@@ -4,6 +4,7 @@ import io.doudou.app.Application;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
+import io.doudou.http.Handler;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -16,21 +17,11 @@ final class ServiceNode {
     private ServiceNode() {}
 
     public static void main(String[] arguments) {
-        Application.from(arguments)
-                .serve(
-                        Routes.of("hellosvc", ServiceNode.class)
-                                .route(
-                                        Route.of(
-                                                "GetHello",
-                                                "GET",
-                                                "/hello",
-                                                request -> Response.json(TEXT, "hello")))
-                                .route(
-                                        Route.of(
-                                                "PostHello",
-                                                "POST",
-                                                "/hello",
-                                                request -> Response.json(TEXT, "hello"))))
-                .run();
+        Handler hello = request -> Response.json(TEXT, "hello");
+        var routes =
+                Routes.of("hellosvc", ServiceNode.class)
+                        .route(Route.of("GetHello", "GET", "/hello", hello))
+                        .route(Route.of("PostHello", "POST", "/hello", hello));
+        Application.from(arguments).serve(routes).run();
     }
 }

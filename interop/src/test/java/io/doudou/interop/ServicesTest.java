@@ -5,17 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
-import io.doudou.codec.JsonCodec;
-import io.doudou.codec.JsonReader;
-import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
+import io.doudou.http.Handler;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -30,17 +28,9 @@ import java.util.Map;
  */
 class ServicesTest {
 
-    private static final JsonCodec<String> TEXT =
-            JsonCodec.of(JsonReader::string, JsonWriter::value);
-
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private final Cast cast = new Cast();
-
-    @AfterEach
-    void end() {
-        cast.close();
-    }
+    @AutoClose private final Cast cast = new Cast();
 
     @Test
     void anApplicationSeededByANodeOfGoDoudou() throws IOException {
@@ -109,7 +99,7 @@ class ServicesTest {
     }
 
     private static Application application(String name, String seed, String at) {
-        var colon = at.lastIndexOf(':');
+
         var settings =
                 Settings.load(
                         new String[0],
@@ -123,20 +113,16 @@ class ServicesTest {
                                 "GDD_MEM_NAME",
                                 name,
                                 "GDD_MEM_BIND",
-                                at.substring(0, colon),
+                                Peer.host(at),
                                 "GDD_MEM_PORT",
-                                at.substring(colon + 1),
+                                Peer.port(at),
                                 "GDD_MEM_SEED",
                                 seed),
                         Path.of("target"));
+        Handler hello = request -> Response.json(ServiceNode.TEXT, "hello from " + name);
         var routes =
                 Routes.of("ordersvc", ServicesTest.class)
-                        .route(
-                                Route.of(
-                                        "GetHello",
-                                        "GET",
-                                        "/hello",
-                                        request -> Response.json(TEXT, "hello from " + name)));
+                        .route(Route.of("GetHello", "GET", "/hello", hello));
         return Application.with(settings).serve(routes).start();
     }
 }

@@ -201,12 +201,6 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** Waits until a program serves, which can take a JVM long on a busy machine. */
-    static Program ready(Program program) {
-        program.expect("ready.*", Program.START_MAX);
-        return program;
-    }
-
     private void run(String command) {
         var refusal = refusal(command);
         if (!refusal.isEmpty()) {
@@ -217,16 +211,7 @@ final class Site implements AutoCloseable {
 
     /** Runs a command; returns the error, or empty on success. */
     private static String refusal(String command) {
-        try {
-            var process = new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
-            var output = new String(process.getInputStream().readAllBytes());
-            return process.waitFor() == 0 ? "" : command + ": " + output.strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "interrupted";
-        }
+        return CommandResult.of(List.of(command.split(" "))).failure();
     }
 
     @Override

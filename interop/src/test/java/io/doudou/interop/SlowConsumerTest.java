@@ -17,14 +17,12 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -50,21 +48,9 @@ class SlowConsumerTest {
     private static final JsonCodec<Long> NUMBER =
             JsonCodec.of(JsonReader::longValue, (out, value) -> out.value((long) value));
 
-    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
     private final AtomicLong taken = new AtomicLong();
     private Footprint early;
-
-    @AfterEach
-    void end() throws Exception {
-        while (!running.isEmpty()) {
-            running.pop().close();
-        }
-    }
-
-    private <T extends AutoCloseable> T opened(T opened) {
-        running.push(opened);
-        return opened;
-    }
 
     /** Consumes one message slowly; after a tenth of them, records the footprint. */
     private void take(long number, long all) {
@@ -84,13 +70,14 @@ class SlowConsumerTest {
 
     @Test
     void aBrokerInMemoryKeepsNoMoreThanItsTermsSay() throws Exception {
-        var backbone = opened(Backbone.inMemory());
-        publish(backbone.broker(), MESSAGES);
+        try (var backbone = Backbone.inMemory()) {
+            publish(backbone.broker(), MESSAGES);
+        }
     }
 
     @Test
     void aBrokerOverHttpKeepsNoMoreThanItsTermsSay() throws Exception {
-        var cast = opened(MicroCast.atAddresses());
+
         var node = cast.application(Map.of("GDD_BROKER", "http")).start();
         publish(node.broker(), POSTS);
     }
@@ -114,7 +101,7 @@ class SlowConsumerTest {
     @ParameterizedTest
     @ValueSource(strings = {"http", "mucp"})
     void aStreamOverHttpKeepsNoMoreThanItsBuffers(String protocol) {
-        var cast = opened(MicroCast.atAddresses());
+
         var address = protocol + "://" + cast.serving(numbers());
         var client = cast.application(Map.of("NUMBERS", address)).client("numbers");
         var call = Call.of("All", "GET", "/all").procedure("Numbers.All", Passing.NAMED);

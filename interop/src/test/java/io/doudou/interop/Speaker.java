@@ -9,12 +9,8 @@ import io.doudou.codec.JsonWriter;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
-import io.doudou.http.Input;
-import io.doudou.http.MediaType;
-import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.stream.Source;
 
@@ -63,9 +59,7 @@ final class Speaker {
 
     /** The call that a generated client would create. */
     static <T> Call call(String method, JsonCodec<T> codec, T value) {
-        return Call.of(method, "POST", "/" + method)
-                .procedure("Speaker." + method, Passing.BODY, () -> SHAPES)
-                .body("request", codec, value);
+        return Procedures.call("Speaker." + method, SHAPES).body("request", codec, value);
     }
 
     record Field(String kind, int number, String name, boolean packed) {
@@ -153,23 +147,13 @@ final class Speaker {
     static Routes routes() {
         return Routes.of("greeter", Speaker.class)
                 .shaped(() -> SHAPES)
-                .route(
-                        Route.of("Hello", "POST", "/hello", Speaker::hello)
-                                .consuming(MediaType.JSON)
-                                .procedure("Speaker.Hello", Passing.BODY))
-                .route(
-                        Route.of("Turn", "POST", "/turn", Speaker::turn)
-                                .consuming(MediaType.JSON)
-                                .procedure("Speaker.Turn", Passing.BODY))
-                .route(
-                        Route.of("Count", "POST", "/count", Speaker::count)
-                                .consuming(MediaType.JSON)
-                                .producing(MediaType.ITEMS)
-                                .procedure("Speaker.Count", Passing.BODY));
+                .route(Procedures.unary("Speaker.Hello", Speaker::hello))
+                .route(Procedures.unary("Speaker.Turn", Speaker::turn))
+                .route(Procedures.serverStream("Speaker.Count", Speaker::count));
     }
 
     private static Response hello(Request request) {
-        var name = body(request, TEXT);
+        var name = Procedures.body(request, "request", TEXT);
         if (name.equals("nobody")) {
             throw new Fault(404, "greeter.unknown", "there is <nobody>");
         }
@@ -177,7 +161,7 @@ final class Speaker {
     }
 
     private static Response turn(Request request) {
-        var type = body(request, TYPE);
+        var type = Procedures.body(request, "request", TYPE);
         var oneofs = new ArrayList<>(type.oneofs());
         oneofs.add("");
         return Response.json(
@@ -185,14 +169,10 @@ final class Speaker {
     }
 
     private static Response count(Request request) {
-        var numbers = IntStream.rangeClosed(1, Integer.parseInt(body(request, TEXT))).boxed();
+        var numbers =
+                IntStream.rangeClosed(
+                                1, Integer.parseInt(Procedures.body(request, "request", TEXT)))
+                        .boxed();
         return Response.items(request, TEXT, Source.of(numbers.map(String::valueOf).toList()));
-    }
-
-    private static <T> T body(Request request, JsonCodec<T> codec) {
-        var input = Input.of(request);
-        var body = input.body("request", codec);
-        input.throwIfInvalid();
-        return body;
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class StatefulSetTest {
      */
     private static final Path FILE = Path.of("../cli/src/test/resources/hellosvc_statefulset.yaml");
 
-    private final Site site = new Site();
+    @AutoClose private final Site site = new Site();
     private final List<Site.Host> hosts = new ArrayList<>();
 
     /** The addresses behind the headless Service, by pod name. */
@@ -42,11 +42,6 @@ class StatefulSetTest {
     void read() throws IOException {
         file = PodFile.read(FILE);
         image = PodImage.of(file);
-    }
-
-    @AfterEach
-    void end() {
-        site.close();
     }
 
     @Test
@@ -122,12 +117,12 @@ class StatefulSetTest {
     /** Another service of the same cluster. */
     private Program caller() {
         var address = "10.9.0." + (hosts.size() + 1);
-        return Site.ready(
-                host(address)
-                        .start(
-                                SteadyCaller.class,
-                                "--banner=off",
-                                "GDD_MEM_NAME=caller",
-                                "GDD_MEM_SEED=" + file.value("serviceName")));
+        return host(address)
+                .start(
+                        SteadyCaller.class,
+                        "--banner=off",
+                        "GDD_MEM_NAME=caller",
+                        "GDD_MEM_SEED=" + file.value("serviceName"))
+                .ready();
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A machine that loses its network refuses no connection: nothing comes back from it at all. */
@@ -10,12 +10,7 @@ class VanishedMachineTest {
 
     private static final int CALLS = 10;
 
-    private final Site site = new Site();
-
-    @AfterEach
-    void end() {
-        site.close();
-    }
+    @AutoClose private final Site site = new Site();
 
     @Test
     void itsCallsAreServedByTheOtherNodes() {
@@ -24,9 +19,9 @@ class VanishedMachineTest {
         var two = site.host().on("lan", "10.9.0.2/24");
         var other = two.serve("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946");
         var three = site.host().on("lan", "10.9.0.3/24");
-        var caller = Site.ready(three.call("GDD_MEM_NAME=three", "GDD_MEM_SEED=10.9.0.1:7946"));
-        Site.ready(seed).expect(".*two at .* joined");
-        Site.ready(other);
+        var caller = three.call("GDD_MEM_NAME=three", "GDD_MEM_SEED=10.9.0.1:7946").ready();
+        seed.ready().expect(".*two at .* joined");
+        other.ready();
         assertCalls(caller);
         caller.expect(".*two at .* joined");
         // After this, connections to both nodes are open.
