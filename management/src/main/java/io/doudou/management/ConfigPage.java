@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -23,8 +22,7 @@ final class ConfigPage {
     Response json(Request request) {
         var settings = application.settings().list(application.options());
         var tree = settings.stream().<Object>map(ConfigPage::tree).toList();
-        return Response.of(200, "application/json", JsonTree.write(tree).getBytes(UTF_8))
-                .with("Cache-Control", "no-store");
+        return JsonTree.response(200, tree);
     }
 
     private static Map<String, Object> tree(Setting setting) {

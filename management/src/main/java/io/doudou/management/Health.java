@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -33,7 +32,7 @@ final class Health {
 
     /** The liveness probe: 200 while the process can respond. Runs no check. */
     Response live(Request request) {
-        return respond(200, Map.of("status", UP));
+        return JsonTree.response(200, Map.of("status", UP));
     }
 
     /**
@@ -90,12 +89,12 @@ final class Health {
             tree.put("checks", results.stream().map(form).toList());
         }
         tree.putAll(more);
-        return respond(isDown ? 503 : 200, tree);
+        return JsonTree.response(isDown ? 503 : 200, tree);
     }
 
     /** The response of a node that is starting or stopping, and should get no requests. */
     private static Response stopping() {
-        return respond(503, Map.of("status", DOWN));
+        return JsonTree.response(503, Map.of("status", DOWN));
     }
 
     private static Map<String, Object> info() {
@@ -104,10 +103,5 @@ final class Health {
         info.put("java_os", System.getProperty("os.name"));
         info.put("java_arch", System.getProperty("os.arch"));
         return info;
-    }
-
-    private static Response respond(int status, Map<String, Object> tree) {
-        return Response.of(status, "application/json", JsonTree.write(tree).getBytes(UTF_8))
-                .with("Cache-Control", "no-store");
     }
 }

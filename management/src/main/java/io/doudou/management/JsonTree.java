@@ -1,9 +1,13 @@
 package io.doudou.management;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+
+import io.doudou.http.Response;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,12 @@ final class JsonTree {
             throw new UncheckedIOException(impossible);
         }
         return text.toString();
+    }
+
+    /** A JSON response that no cache may keep. */
+    static Response response(int status, Object tree) {
+        return Response.of(status, "application/json", write(tree).getBytes(UTF_8))
+                .with("Cache-Control", "no-store");
     }
 
     private static Map<String, Object> object(JsonParser parser) throws IOException {

@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.codec.Scalar;
 import io.doudou.http.Input;
@@ -32,8 +31,7 @@ record LogLevelPage(LogLevels levels) {
         var tree = new LinkedHashMap<String, Object>();
         tree.put("level", Objects.requireNonNullElse(loggers.remove(""), ""));
         tree.put("loggers", loggers);
-        return Response.of(200, "application/json", JsonTree.write(tree).getBytes(UTF_8))
-                .with("Cache-Control", "no-store");
+        return JsonTree.response(200, tree);
     }
 
     /**

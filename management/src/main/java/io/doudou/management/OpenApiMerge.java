@@ -82,18 +82,14 @@ final class OpenApiMerge {
      */
     private Map<String, String> renamed(Part part) {
         var renamed = new HashMap<String, String>();
+        var sections = JsonTree.members(part.document().get("components"));
         int before;
         do {
             before = renamed.size();
-            JsonTree.members(part.document().get("components"))
-                    .forEach(
-                            (section, own) ->
-                                    JsonTree.members(own)
-                                            .forEach(
-                                                    (name, each) ->
-                                                            rename(
-                                                                    section, name, each, part,
-                                                                    renamed)));
+            for (var section : sections.entrySet()) {
+                var own = JsonTree.members(section.getValue());
+                own.forEach((name, each) -> rename(section.getKey(), name, each, part, renamed));
+            }
         } while (renamed.size() > before);
         return renamed;
     }

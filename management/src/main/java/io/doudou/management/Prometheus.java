@@ -123,8 +123,7 @@ final class Prometheus implements Handler {
 
     /** A bucket bound as Go writes it: {@code 1} and not {@code 1.0}. */
     private static String bound(int bucket) {
-        var seconds = RequestMetrics.BUCKET_SECONDS[bucket];
-        return seconds == Math.rint(seconds) ? Long.toString((long) seconds) : "" + seconds;
+        return FigureText.number(RequestMetrics.BUCKET_SECONDS[bucket]).toString();
     }
 
     private static String labels(RequestMetrics.Timing timing) {

@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
@@ -41,9 +40,7 @@ final class RegistryPage {
 
     /** The content of the page as JSON. */
     Response json(Request request) {
-        var text = JsonTree.write(snapshot().tree());
-        return Response.of(200, "application/json", text.getBytes(UTF_8))
-                .with("Cache-Control", "no-store");
+        return JsonTree.response(200, snapshot().tree());
     }
 
     /** The changes of the page as server-sent events. */

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.text.ParseException;
@@ -114,7 +113,7 @@ final class CodeFlow {
         asked.put("scope", scope);
         asked.put(STATE, text(kept, STATE));
         asked.put(NONCE, text(kept, NONCE));
-        asked.put("code_challenge", hash(text(kept, VERIFIER)));
+        asked.put("code_challenge", base64(Secrets.hash(text(kept, VERIFIER))));
         asked.put("code_challenge_method", "S256");
         more.forEach(asked::putIfAbsent);
         var value =
@@ -234,15 +233,6 @@ final class CodeFlow {
         var bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         return base64(bytes);
-    }
-
-    private static String hash(String verifier) {
-        try {
-            var sha = MessageDigest.getInstance("SHA-256");
-            return base64(sha.digest(verifier.getBytes(StandardCharsets.US_ASCII)));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JDK has SHA-256", missing);
-        }
     }
 
     private static String base64(byte[] bytes) {

@@ -35,16 +35,11 @@ final class PasswordAuthenticator implements Authenticator {
             return Optional.empty();
         }
         var pair = decoded(header.substring(BASIC.length()).strip()).split(":", 2);
-        return Optional.of(
-                Optional.of(pair)
-                        .filter(both -> both.length == 2)
-                        .flatMap(both -> passwords.find(both[0], both[1]))
-                        .orElseThrow(
-                                () ->
-                                        new Fault(
-                                                401,
-                                                "login.wrong",
-                                                "The name or the password is wrong.")));
+        var caller = pair.length == 2 ? passwords.find(pair[0], pair[1]) : Optional.<Caller>empty();
+        if (caller.isEmpty()) {
+            throw new Fault(401, "login.wrong", "The name or the password is wrong.");
+        }
+        return caller;
     }
 
     private static String decoded(String base64) {

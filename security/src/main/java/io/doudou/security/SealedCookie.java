@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.text.ParseException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -89,11 +90,9 @@ final class SealedCookie {
             if (whole.length <= NONCE_BYTES) {
                 return Optional.empty();
             }
-            var nonce = ByteBuffer.wrap(whole).slice(0, NONCE_BYTES);
-            var bytes = new byte[NONCE_BYTES];
-            nonce.get(bytes);
+            var nonce = Arrays.copyOf(whole, NONCE_BYTES);
             var text =
-                    cipher(Cipher.DECRYPT_MODE, bytes)
+                    cipher(Cipher.DECRYPT_MODE, nonce)
                             .doFinal(whole, NONCE_BYTES, whole.length - NONCE_BYTES);
             var content = JSONObjectUtils.parse(new String(text, StandardCharsets.UTF_8));
             return Optional.of(content)

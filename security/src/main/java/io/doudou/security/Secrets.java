@@ -90,7 +90,8 @@ final class Secrets {
         return found;
     }
 
-    private static byte[] hash(String secret) {
+    /** The SHA-256 of a text. */
+    static byte[] hash(String secret) {
         try {
             return MessageDigest.getInstance("SHA-256")
                     .digest(secret.getBytes(StandardCharsets.UTF_8));
