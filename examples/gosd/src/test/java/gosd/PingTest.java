@@ -1,5 +1,7 @@
 package gosd;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gosd.Gosd;
@@ -19,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 
 /** The programs as they are started by hand, with a Redis of their own. */
 @Timeout(120)
@@ -42,7 +43,7 @@ class PingTest {
                 var one = Program.java(Provider.class, environment, first, "1");
                 var two = Program.java(Provider.class, environment, second, "2");
                 var list = new RedisDriver(settings(), Ticker.system(), new SplittableRandom(1))) {
-            eventually(() -> list.get().size() == 2 && listens(first) && listens(second));
+            eventually(SOON, () -> list.get().size() == 2 && listens(first) && listens(second));
             try (var consumer = Program.java(Consumer.class, environment)) {
                 assertThat(consumer.status()).isZero();
                 var lines = consumer.text().lines().filter(line -> line.contains("Pro")).toList();
@@ -68,7 +69,7 @@ class PingTest {
                 var one = Program.java(Provider.class, environment, port, "1");
                 var list = new RedisDriver(settings(), Ticker.system(), new SplittableRandom(1));
                 var gosd = new Gosd(settings(), Ticker.system())) {
-            eventually(() -> list.get().size() == 1 && listens(port));
+            eventually(SOON, () -> list.get().size() == 1 && listens(port));
             gosd.start("consumer", "http://localhost:fake", list);
             assertThat(gosd.iterateServiceRoute("provider")).isEqualTo("http://localhost" + port);
             assertThat(one.process().isAlive()).isTrue();
@@ -80,7 +81,7 @@ class PingTest {
         var command =
                 List.of(server, "--port", "" + redisPort, "--bind", "127.0.0.1", "--save", "");
         var started = Program.start(command, Map.of());
-        eventually(() -> listens(":" + redisPort));
+        eventually(SOON, () -> listens(":" + redisPort));
         return started;
     }
 
@@ -93,14 +94,6 @@ class PingTest {
             return socket.isConnected();
         } catch (IOException notYet) {
             return false;
-        }
-    }
-
-    private static void eventually(Callable<Boolean> check) throws Exception {
-        var time = Ticker.system();
-        for (long end = time.nanos() + SOON.toNanos(); !check.call(); ) {
-            assertThat(time.nanos() - end).as("within " + SOON).isNegative();
-            time.sleep(Duration.ofMillis(50));
         }
     }
 }

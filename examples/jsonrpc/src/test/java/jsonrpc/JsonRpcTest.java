@@ -7,7 +7,6 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Fault;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
@@ -17,7 +16,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +33,8 @@ class JsonRpcTest {
     private static final JsonCodec<String> TEXT =
             JsonCodec.of(JsonReader::string, JsonWriter::value);
 
-    private static Application service;
-    private static HttpClient client;
+    @AutoClose private static Application service;
+    @AutoClose private static HttpClient client;
 
     @BeforeAll
     static void start() {
@@ -43,19 +42,11 @@ class JsonRpcTest {
                 Route.of("Hello", "POST", "/hello", JsonRpcTest::hello)
                         .consuming(MediaType.JSON)
                         .procedure("Greeter.Hello", Passing.BODY);
-        var settings =
-                Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
         service =
-                Application.with(settings)
+                Application.onFreePort(Settings.none())
                         .serve(Routes.of("greeter", JsonRpcTest.class).route(hello))
                         .start();
         client = HttpClient.newHttpClient();
-    }
-
-    @AfterAll
-    static void stop() {
-        client.close();
-        service.close();
     }
 
     private static Response hello(Request request) {

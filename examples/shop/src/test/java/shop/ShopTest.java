@@ -1,5 +1,7 @@
 package shop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +11,6 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
 
@@ -164,13 +165,8 @@ class ShopTest {
     }
 
     /** Other nodes discover a service shortly after it starts. */
-    private static void awaitFound(Runnable call) throws InterruptedException {
-        var time = Ticker.system();
-        var endNanos = time.nanos() + FOUND_MAX.toNanos();
-        while (!isAnswered(call)) {
-            assertThat(time.nanos()).as("it is found in time").isLessThan(endNanos);
-            time.sleep(Duration.ofMillis(50));
-        }
+    private static void awaitFound(Runnable call) {
+        eventually(FOUND_MAX, () -> isAnswered(call));
     }
 
     private static boolean isAnswered(Runnable call) {

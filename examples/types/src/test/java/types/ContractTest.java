@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,16 +22,11 @@ class ContractTest {
     private static final int REQUESTS = 20;
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static Application server;
+    @AutoClose private static Application server;
 
     @BeforeAll
     static void start() {
         server = Types.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     static Stream<Documented> operations() {

@@ -55,19 +55,11 @@ final class Document {
 
     List<Operation> operations() {
         var operations = new ArrayList<Operation>();
-        root.get("paths")
-                .properties()
-                .forEach(
-                        path ->
-                                path.getValue()
-                                        .properties()
-                                        .forEach(
-                                                verb ->
-                                                        operations.add(
-                                                                new Operation(
-                                                                        path.getKey(),
-                                                                        verb.getKey(),
-                                                                        verb.getValue()))));
+        for (var path : root.get("paths").properties()) {
+            for (var verb : path.getValue().properties()) {
+                operations.add(new Operation(path.getKey(), verb.getKey(), verb.getValue()));
+            }
+        }
         return operations;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.app.Application;
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class SchemathesisTest {
     private static final long SEED = 20261122;
     private static final Path FOLDER = Path.of("src/test/schemathesis");
 
-    private static Application server;
+    @AutoClose private static Application server;
 
     @TempDir private Path reports;
 
@@ -33,13 +33,6 @@ class SchemathesisTest {
     static void start() {
         RequiredTool.SCHEMATHESIS.require();
         server = Types.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     /** Runs both OpenAPI versions in parallel, because the tester uses only one core. */

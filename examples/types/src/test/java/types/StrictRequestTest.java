@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,16 +28,11 @@ class StrictRequestTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static Application server;
+    @AutoClose private static Application server;
 
     @BeforeAll
     static void start() {
         server = Types.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     /** An invalid number gives the same problem in every parameter location. */

@@ -3,7 +3,6 @@ package io.doudou.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -34,26 +33,12 @@ class ComputingServiceTest {
     private final CountDownLatch computing = new CountDownLatch(COMPUTING);
     private volatile boolean isOver;
 
+    private final Routes routes =
+            Routes.of("reportsvc", ComputingServiceTest.class)
+                    .route(Route.of("GetReport", "GET", "/report", request -> compute()))
+                    .route(Route.of("GetQuick", "GET", "/quick", request -> Response.of(200)));
     private final Application service =
-            Application.with(
-                            Shop.managed()
-                                    .with(HttpOptions.HOST, "127.0.0.1")
-                                    .with(HttpOptions.PORT, 0))
-                    .serve(
-                            Routes.of("reportsvc", ComputingServiceTest.class)
-                                    .route(
-                                            Route.of(
-                                                    "GetReport",
-                                                    "GET",
-                                                    "/report",
-                                                    request -> compute()))
-                                    .route(
-                                            Route.of(
-                                                    "GetQuick",
-                                                    "GET",
-                                                    "/quick",
-                                                    request -> Response.of(200))))
-                    .start();
+            Application.onFreePort(Shop.managed()).serve(routes).start();
 
     private final HttpClient client = HttpClient.newHttpClient();
 

@@ -9,7 +9,6 @@ import io.doudou.codec.Cardinality;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.health.Check;
 import io.doudou.http.Call;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Passing;
 import io.doudou.option.Settings;
 
@@ -35,10 +34,8 @@ class GrpcHealthTest {
                     .build();
 
     private static Application application(Map<String, String> environment) {
-        return Application.with(
-                Settings.load(new String[0], environment, Path.of("no-such-folder"))
-                        .with(HttpOptions.HOST, "127.0.0.1")
-                        .with(HttpOptions.PORT, 0));
+        return Application.onFreePort(
+                Settings.load(new String[0], environment, Path.of("no-such-folder")));
     }
 
     private static Call call(String method) {

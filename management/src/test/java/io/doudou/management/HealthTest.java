@@ -1,14 +1,13 @@
 package io.doudou.management;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
 import io.doudou.health.Check;
 import io.doudou.http.HttpOptions;
-import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
@@ -188,11 +187,9 @@ class HealthTest {
     @Test
     void aProgramThatStopsIsNotReadyAndServesUntilBalancersHaveNoticed() throws Exception {
         var settings = Shop.managed().with(HttpOptions.STOP_DELAY, Duration.ofHours(1));
-        try (var application = application(settings).serve(ping()).start()) {
+        try (var application = Application.onFreePort(settings).serve(ping()).start()) {
             var stop = Thread.ofVirtual().start(application::close);
-            while (get(application, "/health/ready").statusCode() == 200) {
-                Thread.onSpinWait();
-            }
+            eventually(() -> get(application, "/health/ready").statusCode() != 200);
             assertThat(get(application, "/user").statusCode()).isEqualTo(200);
             stop.interrupt();
             stop.join();
@@ -217,7 +214,8 @@ class HealthTest {
                 Settings.none()
                         .with(ManagementOptions.USER, "ada")
                         .with(ManagementOptions.PASS, "s3cret");
-        try (var application = application(settings).check(Check.ping("disk", () -> {})).start()) {
+        try (var application =
+                Application.onFreePort(settings).check(Check.ping("disk", () -> {})).start()) {
             assertThat(get(application, "/health").statusCode()).isEqualTo(401);
             assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
             assertThat(get(application, "/health/live").statusCode()).isEqualTo(200);
@@ -226,9 +224,9 @@ class HealthTest {
 
     @Test
     void aServiceThatHasTheseNamesItselfKeepsThem() throws Exception {
-        var own = Route.of("Health", "GET", "/health", request -> json("{\"own\":true}"));
+        var own = Route.of("Health", "GET", "/health", request -> Shop.json("{\"own\":true}"));
         var application =
-                application(Shop.managed())
+                Application.onFreePort(Shop.managed())
                         .serve(Routes.of("usersvc", UserService.class).route(own));
         try (var started = application.start()) {
             assertThat(get(started, "/health").body()).isEqualTo("{\"own\":true}");
@@ -246,21 +244,12 @@ class HealthTest {
     }
 
     private static Application application() {
-        return application(Settings.none());
-    }
-
-    private static Application application(Settings settings) {
-        return Application.with(
-                settings.with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0));
+        return Application.onFreePort(Settings.none());
     }
 
     private static Routes ping() {
         return Routes.of("usersvc", UserService.class)
-                .route(Route.of("GetUser", "GET", "/user", request -> json("{}")));
-    }
-
-    private static Response json(String text) {
-        return Response.of(200, "application/json", text.getBytes(UTF_8));
+                .route(Route.of("GetUser", "GET", "/user", request -> Shop.json("{}")));
     }
 
     private HttpResponse<String> get(Application application, String path) throws Exception {

@@ -141,8 +141,7 @@ class ManagementTest {
 
     @Test
     void routesWithoutADocumentHideNoOther() throws Exception {
-        var settings = Shop.managed().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
-        try (var app = Application.with(settings);
+        try (var app = Application.onFreePort(Shop.managed());
                 var http = HttpClient.newHttpClient()) {
             app.serve(Routes.of("usersvc", UserService.class))
                     .serve(Routes.of("pagesvc", ManagementTest.class))

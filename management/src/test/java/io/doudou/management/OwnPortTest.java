@@ -9,7 +9,7 @@ import io.doudou.registry.Roster;
 import io.doudou.registry.Service;
 import io.doudou.testkit.LogLines;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,9 +33,9 @@ class OwnPortTest {
             List.of("/go-doudou/doc", "/go-doudou/openapi.json", "/go-doudou/config", "/health");
     private static final List<String> PROBES = List.of("/health/ready", "/health/live");
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    @AutoClose private final HttpClient client = HttpClient.newHttpClient();
     private String address;
-    private Shop shop;
+    @AutoClose private Shop shop;
 
     @BeforeEach
     void start() throws InterruptedException {
@@ -44,12 +44,6 @@ class OwnPortTest {
             var line = log.await("GDD_MANAGE_PORT").getMessage();
             address = line.substring(line.indexOf("http://"));
         }
-    }
-
-    @AfterEach
-    void stop() {
-        shop.close();
-        client.close();
     }
 
     private HttpResponse<String> page(String path) throws Exception {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.http.HttpOptions;
 import io.doudou.testkit.Browser;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,8 +27,8 @@ class PagesTest {
 
     private static final String RESOURCES = "performance.getEntriesByType('resource')";
 
-    private Shop shop;
-    private Browser browser;
+    @AutoClose private Shop shop;
+    @AutoClose private Browser browser;
     private String base = "";
 
     @BeforeAll
@@ -38,14 +38,11 @@ class PagesTest {
         base = shop.address() + "/api/go-doudou/";
     }
 
-    @AfterAll
-    void close() throws Exception {
-        if (browser != null) {
-            browser.close();
-        }
-        if (shop != null) {
-            shop.close();
-        }
+    /** Opens the documentation page, and there the operation that finds a user. */
+    private void openGetUser(String pages) throws Exception {
+        browser.open(pages + "doc");
+        browser.click("#operations-UserService-getUser .opblock-summary-control");
+        browser.await("document.body.innerText.includes('Number of the user.')");
     }
 
     @Test
@@ -60,9 +57,7 @@ class PagesTest {
 
     @Test
     void anOperationShowsItsParametersAndAnswersWhenItIsTried() throws Exception {
-        browser.open(base + "doc");
-        browser.click("#operations-UserService-getUser .opblock-summary-control");
-        browser.await("document.body.innerText.includes('Number of the user.')");
+        openGetUser(base);
         assertThat(browser.text())
                 .contains("Finds a user by number.", "(query)", "integer($int64)");
         assertThat(browser.eval("document.querySelectorAll('.parameter__name.required').length"))
@@ -79,9 +74,7 @@ class PagesTest {
     @Test
     void operationsAreTriedBehindAProxyThatCutsOffThePathAndSaysNothing() throws Exception {
         try (var proxy = new CuttingProxy("/shop", shop.address())) {
-            browser.open(proxy.address() + "/api/go-doudou/doc");
-            browser.click("#operations-UserService-getUser .opblock-summary-control");
-            browser.await("document.body.innerText.includes('Number of the user.')");
+            openGetUser(proxy.address() + "/api/go-doudou/");
             browser.click("#operations-UserService-getUser .execute");
             browser.await("document.body.innerText.includes('Ada Lovelace')");
             assertThat(browser.text()).contains(proxy.address() + "/api/user?id=7");
@@ -127,9 +120,7 @@ class PagesTest {
 
     @Test
     void anOperationIsTriedWithTheLoginOfTheReader() throws Exception {
-        browser.open(base + "doc");
-        browser.click("#operations-UserService-getUser .opblock-summary-control");
-        browser.await("document.body.innerText.includes('Number of the user.')");
+        openGetUser(base);
         browser.eval("document.getElementById('authorization').value = 'Bearer abc'");
         browser.click("#operations-UserService-getUser .execute");
         browser.await("document.body.innerText.includes('Authorization: Bearer abc')");
@@ -168,9 +159,7 @@ class PagesTest {
     @Test
     void thePagesAreDarkForReadersWhoLikeThemDark() throws Exception {
         browser.preferDark(true);
-        browser.open(base + "doc");
-        browser.click("#operations-UserService-getUser .opblock-summary-control");
-        browser.await("document.body.innerText.includes('Number of the user.')");
+        openGetUser(base);
         assertThat(browser.eval("document.documentElement.className")).contains("dark-mode");
         browser.screenshot(PICTURES.resolve("dark.png"));
         browser.preferDark(false);

@@ -8,7 +8,7 @@ import io.doudou.registry.Sighting.Status;
 import io.doudou.testkit.Browser;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -29,23 +29,13 @@ class RegistryBrowserTest {
     private static final Path PICTURES = Path.of("target/pages");
 
     private final StagedRoster roster = new StagedRoster();
-    private StagedPages pages;
-    private Browser browser;
+    @AutoClose private StagedPages pages;
+    @AutoClose private Browser browser;
 
     @BeforeAll
     void open(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
         pages = new StagedPages(roster, Ticker.system());
-    }
-
-    @AfterAll
-    void close() {
-        if (browser != null) {
-            browser.close();
-        }
-        if (pages != null) {
-            pages.close();
-        }
     }
 
     @Test

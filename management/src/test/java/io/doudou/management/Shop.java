@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
 import io.doudou.fault.Fault;
-import io.doudou.http.HttpOptions;
+import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -28,13 +28,7 @@ final class Shop implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
 
     Shop(Settings settings) {
-        application =
-                Application.with(
-                                settings.with(HttpOptions.HOST, "127.0.0.1")
-                                        .with(HttpOptions.PORT, 0))
-                        .serve(users())
-                        .serve(orders())
-                        .start();
+        application = Application.onFreePort(settings).serve(users()).serve(orders()).start();
     }
 
     static Settings managed() {
@@ -42,41 +36,26 @@ final class Shop implements AutoCloseable {
     }
 
     private static Routes users() {
+        var delete = Route.of("DeleteUser", "DELETE", "/users/{id}", _ -> Response.noContent());
         return Routes.of("usersvc", UserService.class)
-                .route(
-                        Route.of(
-                                "GetUser",
-                                "GET",
-                                "/user",
-                                request -> {
-                                    if (request.query().contains("id=0")) {
-                                        throw new Fault(404, "user.unknown", "There is no user 0.");
-                                    }
-                                    return json("{\"id\":7,\"name\":\"Ada Lovelace\"}");
-                                }))
-                .route(
-                        Route.of(
-                                        "DeleteUser",
-                                        "DELETE",
-                                        "/users/{id}",
-                                        request -> Response.noContent())
-                                .producingNothing());
+                .route(Route.of("GetUser", "GET", "/user", Shop::user))
+                .route(delete.producingNothing());
+    }
+
+    private static Response user(Request request) {
+        if (request.query().contains("id=0")) {
+            throw new Fault(404, "user.unknown", "There is no user 0.");
+        }
+        return json("{\"id\":7,\"name\":\"Ada Lovelace\"}");
     }
 
     private static Routes orders() {
+        var order = "{\"id\":9007199254740993,\"price\":0.10,\"lines\":[],\"notes\":[\"a, {b}\"]}";
         return Routes.of("ordersvc", OrderService.class)
-                .route(
-                        Route.of(
-                                "GetOrder",
-                                "GET",
-                                "/order",
-                                request ->
-                                        json(
-                                                "{\"id\":9007199254740993,\"price\":0.10,"
-                                                        + "\"lines\":[],\"notes\":[\"a, {b}\"]}")));
+                .route(Route.of("GetOrder", "GET", "/order", request -> json(order)));
     }
 
-    private static Response json(String text) {
+    static Response json(String text) {
         return Response.of(200, "application/json", text.getBytes(UTF_8));
     }
 

@@ -1,7 +1,6 @@
 package io.doudou.management;
 
 import io.doudou.app.Application;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Routes;
 import io.doudou.http.Surface;
 import io.doudou.option.Option;
@@ -34,13 +33,7 @@ final class StagedPages implements AutoCloseable {
         for (var route : new Management(ticker).mount(new View()).routes()) {
             routes = routes.route(route);
         }
-        application =
-                Application.with(
-                                Settings.none()
-                                        .with(HttpOptions.HOST, "127.0.0.1")
-                                        .with(HttpOptions.PORT, 0))
-                        .serve(routes)
-                        .start();
+        application = Application.onFreePort(Settings.none()).serve(routes).start();
     }
 
     String address() {

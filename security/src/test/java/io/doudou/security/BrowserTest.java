@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,22 +27,19 @@ class BrowserTest {
                     "GDD_LOGIN_CLIENT_ID", "library",
                     "GDD_LOGIN_CLIENT_SECRET", "a secret of the program");
 
-    private final Services services = new Services();
+    @AutoClose private final Services services = new Services();
     private final CookieManager cookies = new CookieManager();
+
+    @AutoClose
     private final HttpClient browser =
             HttpClient.newBuilder().cookieHandler(cookies).followRedirects(Redirect.NORMAL).build();
+
     private Application service;
 
     @BeforeEach
     void start() {
         service = services.application(SETTINGS).serve(Greeter.routes()).start();
         services.issuer().logsIn("grace", "librarian");
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        services.close();
     }
 
     private HttpResponse<String> open(String path, String... headers) throws Exception {

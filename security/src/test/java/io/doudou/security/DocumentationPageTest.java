@@ -11,7 +11,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.testkit.Browser;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +49,9 @@ class DocumentationPageTest {
                "responses":{"200":{"description":"The result."}}}}}}
             """;
 
-    private final Services services = new Services();
+    @AutoClose private final Services services = new Services();
     private final LinkedBlockingQueue<Request> received = new LinkedBlockingQueue<>();
-    private Browser browser;
+    @AutoClose private Browser browser;
     private String page = "";
 
     @BeforeAll
@@ -63,32 +61,15 @@ class DocumentationPageTest {
     }
 
     private Application serve(Map<String, String> settings) {
-        var document = DOCUMENT.getBytes(StandardCharsets.UTF_8);
+        var desk = Route.of("Desk", "GET", "/desk", this::desk).allowing(Access.ANYONE);
         return services.application(settings)
-                .serve(
-                        Greeter.routes()
-                                .route(
-                                        Route.of("Desk", "GET", "/desk", this::desk)
-                                                .allowing(Access.ANYONE))
-                                .documented(
-                                        name ->
-                                                name.endsWith("openapi.json")
-                                                        ? new ByteArrayInputStream(document)
-                                                        : null))
+                .serve(Greeter.documented(DOCUMENT).route(desk))
                 .start();
     }
 
     private Response desk(Request request) {
         received.add(request);
         return Response.noContent();
-    }
-
-    @AfterAll
-    void close() {
-        if (browser != null) {
-            browser.close();
-        }
-        services.close();
     }
 
     @BeforeEach

@@ -2,6 +2,8 @@ package io.doudou.security;
 
 import static io.doudou.codec.JsonCodec.TEXTS;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.call.Caller;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
@@ -9,6 +11,7 @@ import io.doudou.codec.Scalar;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.http.Access;
 import io.doudou.http.Call;
+import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.Passing;
 import io.doudou.http.Response;
@@ -16,6 +19,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 
+import java.io.ByteArrayInputStream;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -39,22 +43,29 @@ final class Greeter {
     }
 
     static Routes routes(IntFunction<String> greeting) {
+        Handler greet =
+                request -> {
+                    var input = Input.of(request);
+                    var times = input.query("times").required(Scalar.INT);
+                    input.throwIfInvalid();
+                    return Response.json(TEXTS, Map.of("text", greeting.apply(times)));
+                };
         return Routes.of("greeter", Greeter.class)
                 .shaped(() -> SHAPES)
                 .route(
-                        Route.of(
-                                        "Greet",
-                                        "GET",
-                                        "/greet",
-                                        request -> {
-                                            var input = Input.of(request);
-                                            var times = input.query("times").required(Scalar.INT);
-                                            input.throwIfInvalid();
-                                            var text = greeting.apply(times);
-                                            return Response.json(TEXTS, Map.of("text", text));
-                                        })
+                        Route.of("Greet", "GET", "/greet", greet)
                                 .procedure("Greeter.Greet", Passing.NAMED)
                                 .allowing(Access.roles("librarian")));
+    }
+
+    /** The routes with an OpenAPI document. */
+    static Routes documented(String document) {
+        var bytes = document.getBytes(UTF_8);
+        return routes().documented(
+                        name ->
+                                name.endsWith("openapi.json")
+                                        ? new ByteArrayInputStream(bytes)
+                                        : null);
     }
 
     static String greet(ServiceClient greeter, int times) {

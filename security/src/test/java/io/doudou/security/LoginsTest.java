@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.app.Application;
 import io.doudou.testkit.Certificate;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,12 +34,7 @@ class LoginsTest {
             "sha256=2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
 
     @TempDir private Path folder;
-    private final Services services = new Services();
-
-    @AfterEach
-    void stop() {
-        services.close();
-    }
+    @AutoClose private final Services services = new Services();
 
     private Application serve(Map<String, String> settings) {
         return services.plain(settings).serve(Greeter.routes()).start();
@@ -162,13 +157,7 @@ class LoginsTest {
     void aProgramLogsInByItsCertificate() throws Exception {
         var own = Certificate.make(folder, "ip:127.0.0.1");
         var shop = Certificate.make(folder, "dns:shop.example");
-        var service =
-                serve(
-                        Map.of(
-                                "GDD_HTTP_TLS_CERTIFICATE", own.certificate().toString(),
-                                "GDD_HTTP_TLS_KEY", own.key().toString(),
-                                "GDD_HTTP_TLS_CLIENT_TRUST", shop.certificate().toString(),
-                                "GDD_LOGIN_CERTIFICATES", "shop.example=librarian reader"));
+        var service = serveSecurely(own, shop, "librarian reader");
 
         try (var known = client(own, shop);
                 var unknown = client(own, null)) {
@@ -181,13 +170,7 @@ class LoginsTest {
     void aTypedClientShowsTheCertificateOfItsProgram() throws Exception {
         var own = Certificate.make(folder, "ip:127.0.0.1");
         var shop = Certificate.make(folder, "dns:shop.example");
-        var service =
-                serve(
-                        Map.of(
-                                "GDD_HTTP_TLS_CERTIFICATE", own.certificate().toString(),
-                                "GDD_HTTP_TLS_KEY", own.key().toString(),
-                                "GDD_HTTP_TLS_CLIENT_TRUST", shop.certificate().toString(),
-                                "GDD_LOGIN_CERTIFICATES", "shop.example=librarian"));
+        var service = serveSecurely(own, shop, "librarian");
         for (var protocol : List.of("https", "grpcs", "mucps")) {
             var address = service.address().replace("https", protocol);
             var program =
@@ -202,6 +185,16 @@ class LoginsTest {
                     .as(protocol)
                     .isEqualTo("shop.example");
         }
+    }
+
+    /** A service that gives these roles to the program with the certificate of the shop. */
+    private Application serveSecurely(Certificate own, Certificate shop, String roles) {
+        return serve(
+                Map.of(
+                        "GDD_HTTP_TLS_CERTIFICATE", own.certificate().toString(),
+                        "GDD_HTTP_TLS_KEY", own.key().toString(),
+                        "GDD_HTTP_TLS_CLIENT_TRUST", shop.certificate().toString(),
+                        "GDD_LOGIN_CERTIFICATES", "shop.example=" + roles));
     }
 
     /** A client that trusts a server, and shows a certificate when it has one. */

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,24 +25,10 @@ class PagesTest {
              "components":{"securitySchemes":{"login":{"type":"http","scheme":"bearer"}}}}
             """;
 
-    private final Services services = new Services();
-
-    @AfterEach
-    void stop() {
-        services.close();
-    }
+    @AutoClose private final Services services = new Services();
 
     private Application serve(Map<String, String> settings) {
-        var bytes = DOCUMENT.getBytes(StandardCharsets.UTF_8);
-        return services.application(settings)
-                .serve(
-                        Greeter.routes()
-                                .documented(
-                                        name ->
-                                                name.endsWith("openapi.json")
-                                                        ? new ByteArrayInputStream(bytes)
-                                                        : null))
-                .start();
+        return services.application(settings).serve(Greeter.documented(DOCUMENT)).start();
     }
 
     private static HttpResponse<String> get(Application service, String path, String login)

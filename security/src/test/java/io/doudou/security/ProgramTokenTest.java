@@ -13,7 +13,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.testkit.TokenIssuer;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ import javax.net.ssl.SSLContext;
 class ProgramTokenTest {
 
     private final ManualTicker time = new ManualTicker();
-    private final TokenIssuer issuer = TokenIssuer.start(time);
+    @AutoClose private final TokenIssuer issuer = TokenIssuer.start(time);
     private ProgramToken token;
 
     @BeforeEach
@@ -40,11 +40,6 @@ class ProgramTokenTest {
         var connection = new IssuerConnection(SSLContext.getDefault());
         var known = new Issuer(issuer.url(), "", connection, time);
         token = new ProgramToken(known, "cron", "secret", Map.of("audience", "library"), time);
-    }
-
-    @AfterEach
-    void close() {
-        issuer.close();
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.doudou.http.Request;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,12 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Access rules hold in every protocol, and the caller is propagated to other services. */
 class ProtocolsTest {
 
-    private final Services services = new Services();
-
-    @AfterEach
-    void stop() {
-        services.close();
-    }
+    @AutoClose private final Services services = new Services();
 
     private Caller caller(String name, String... roles) {
         var token = services.issuer().token(name, "library", roles);

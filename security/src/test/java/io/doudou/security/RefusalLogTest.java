@@ -2,7 +2,10 @@ package io.doudou.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.testkit.LogLines;
+
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -11,13 +14,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** The log names refused callers and the reason, but no secrets at any level. */
@@ -25,18 +26,17 @@ class RefusalLogTest {
 
     private final Services services = new Services();
     private final Logger logger = Logger.getLogger("io.doudou");
-    private final Lines lines = new Lines();
+    @AutoClose private final LogLines log = new LogLines(logger.getName());
 
     @BeforeEach
     void listen() {
         logger.setLevel(Level.ALL);
-        logger.addHandler(lines);
     }
 
     @AfterEach
     void stop() {
         services.close();
-        logger.removeHandler(lines);
+
         logger.setLevel(null);
     }
 
@@ -67,7 +67,8 @@ class RefusalLogTest {
             }
         }
 
-        assertThat(lines.texts)
+        var texts = texts();
+        assertThat(texts)
                 .filteredOn(line -> line.startsWith("GET /greet is refused to "))
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith("an unknown caller: 401 login.missing"),
@@ -75,26 +76,20 @@ class RefusalLogTest {
                         line -> assertThat(line).contains("ada").endsWith("403 access.denied"),
                         line -> assertThat(line).endsWith("401 token.invalid"),
                         line -> assertThat(line).endsWith("401 token.expired"));
-        assertThat(String.join("\n", lines.texts))
+        assertThat(String.join("\n", texts))
                 .doesNotContain("key-1", "key-2", reader, foreign, expired);
     }
 
-    private static final class Lines extends Handler {
-        private final List<String> texts = new CopyOnWriteArrayList<>();
-
-        @Override
-        public void publish(LogRecord entry) {
+    /** The messages, parameters and exceptions of all lines. */
+    private List<String> texts() {
+        var texts = new ArrayList<String>();
+        for (var entry : log.records()) {
             texts.add(entry.getMessage());
             texts.add(Arrays.toString(entry.getParameters()));
             for (var cause = entry.getThrown(); cause != null; cause = cause.getCause()) {
                 texts.add(cause.toString());
             }
         }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
+        return texts;
     }
 }

@@ -31,11 +31,9 @@ final class Services implements AutoCloseable {
 
     /** An application with these settings alone. */
     Application plain(Map<String, String> settings) {
-        var all = new HashMap<>(settings);
-        all.put("GDD_HOST", "127.0.0.1");
-        all.put("GDD_PORT", "0");
         var application =
-                Application.with(Settings.load(new String[0], all, Path.of("no-such-folder")));
+                Application.onFreePort(
+                        Settings.load(new String[0], settings, Path.of("no-such-folder")));
         running.push(application);
         return application;
     }

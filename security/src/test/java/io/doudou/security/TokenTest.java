@@ -1,5 +1,7 @@
 package io.doudou.security;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
@@ -49,8 +51,7 @@ class TokenTest {
 
     private static Application serve(TokenIssuer issuer, Map<String, String> more) {
         var settings = new HashMap<>(more);
-        settings.put("GDD_HOST", "127.0.0.1");
-        settings.put("GDD_PORT", "0");
+
         settings.put("GDD_LOGIN_ISSUER", issuer.url());
         settings.put("GDD_LOGIN_AUDIENCE", "library");
         var routes =
@@ -59,7 +60,7 @@ class TokenTest {
                         .route(name("/librarians").allowing(Access.roles("librarian")))
                         .route(name("/closed").allowing(Access.NOBODY))
                         .route(name("/other"));
-        return Application.with(Settings.load(new String[0], settings, Path.of("")))
+        return Application.onFreePort(Settings.load(new String[0], settings, Path.of("")))
                 .serve(routes)
                 .start();
     }
@@ -189,9 +190,8 @@ class TokenTest {
 
         issuer.comeBack();
 
-        var end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (get("/other", issuer.token("ada", "library")).statusCode() != 200) {
-            assertThat(System.nanoTime()).as("the issuer is asked again").isLessThan(end);
-        }
+        eventually(
+                Duration.ofSeconds(20),
+                () -> get("/other", issuer.token("ada", "library")).statusCode() == 200);
     }
 }

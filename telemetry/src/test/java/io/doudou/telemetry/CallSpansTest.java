@@ -19,7 +19,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,14 +37,9 @@ import java.util.Map;
 @Timeout(60)
 class CallSpansTest {
 
-    private final Programs programs = new Programs();
+    @AutoClose private final Programs programs = new Programs();
     private final Recorder recorder = programs.recorder;
     private final HttpClient http = programs.closing(HttpClient.newHttpClient());
-
-    @AfterEach
-    void stop() throws Exception {
-        programs.close();
-    }
 
     private Application greeter() {
         return programs.program(Map.of()).serve(new Greeter().routes()).start();

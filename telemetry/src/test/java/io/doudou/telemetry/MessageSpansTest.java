@@ -10,7 +10,7 @@ import io.doudou.broker.Terms;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +25,8 @@ import java.util.Map;
 @Timeout(60)
 class MessageSpansTest {
 
-    private final Programs programs = new Programs();
+    @AutoClose private final Programs programs = new Programs();
     private final Recorder recorder = programs.recorder;
-
-    @AfterEach
-    void stop() throws Exception {
-        programs.close();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "http"})

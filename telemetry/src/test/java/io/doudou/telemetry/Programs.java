@@ -1,7 +1,6 @@
 package io.doudou.telemetry;
 
 import io.doudou.app.Application;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 
@@ -27,11 +26,8 @@ final class Programs implements AutoCloseable {
     }
 
     private static Application silent(Map<String, String> environment) {
-        var settings =
-                Settings.load(new String[0], environment, Path.of("no-such-folder"))
-                        .with(HttpOptions.HOST, "127.0.0.1")
-                        .with(HttpOptions.PORT, 0);
-        return Application.with(settings);
+        return Application.onFreePort(
+                Settings.load(new String[0], environment, Path.of("no-such-folder")));
     }
 
     <T extends AutoCloseable> T closing(T one) {

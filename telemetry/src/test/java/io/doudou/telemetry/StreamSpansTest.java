@@ -13,7 +13,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +27,8 @@ import java.util.Map;
 @Timeout(60)
 class StreamSpansTest {
 
-    private final Programs programs = new Programs();
+    @AutoClose private final Programs programs = new Programs();
     private final Recorder recorder = programs.recorder;
-
-    @AfterEach
-    void stop() throws Exception {
-        programs.close();
-    }
 
     private ServiceClient client(String scheme) {
         Application served = programs.program(Map.of()).serve(new Greeter().routes()).start();

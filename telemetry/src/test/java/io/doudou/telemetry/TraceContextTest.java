@@ -11,7 +11,7 @@ import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.sdk.trace.data.SpanData;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,14 +34,9 @@ class TraceContextTest {
     private static final String SAMPLED = "00-" + TRACE + "-" + CALLER + "-01";
     private static final String NOT_SAMPLED = "00-" + TRACE + "-" + CALLER + "-00";
 
-    private final Programs programs = new Programs();
+    @AutoClose private final Programs programs = new Programs();
     private final Recorder recorder = programs.recorder;
     private final HttpClient http = programs.closing(HttpClient.newHttpClient());
-
-    @AfterEach
-    void stop() throws Exception {
-        programs.close();
-    }
 
     /** An application that responds with the trace that its handler sees. */
     private Application telling() {
