@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -137,12 +138,13 @@ public final class RawHttp2 implements AutoCloseable {
         }
     }
 
+    /** Waits until the server closes; throws when it does not in time. */
     boolean isClosed() throws IOException {
         try {
             while (true) {
                 next();
             }
-        } catch (IOException closed) {
+        } catch (EOFException | SocketException closed) {
             return true;
         }
     }
