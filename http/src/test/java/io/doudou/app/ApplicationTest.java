@@ -398,10 +398,7 @@ class ApplicationTest {
 
     @Test
     void callFiltersStandAroundEachAttemptTheFirstAddedOutermost() throws IOException {
-        String gone;
-        try (var node = RawNode.saying("")) {
-            gone = node.address();
-        }
+        var gone = OPENED.add(new RefusingPort()).address();
         var said = new ConcurrentLinkedQueue<String>();
         var settings =
                 Local.settings(Map.of("ECHOSVC", gone + "," + here.address()))

@@ -15,8 +15,10 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.client.RawNode;
+import io.doudou.http.client.RefusingPort;
 import io.doudou.stream.Source;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +44,9 @@ class ForwardProxyTest {
     private static final int CALLS = 50;
 
     /** A closed port, so that a call without the proxy fails. */
-    private static final String CLOSED = "127.0.0.1:1";
+    @AutoClose private static final RefusingPort REFUSING = new RefusingPort();
+
+    private static final String CLOSED = URI.create(REFUSING.address()).getAuthority();
 
     private final BlockingQueue<RawNode.Heard> heard = new LinkedBlockingQueue<>();
 
@@ -102,9 +106,8 @@ class ForwardProxyTest {
             System.setProperty("http.proxyHost", address.getHost());
             System.setProperty("http.proxyPort", "" + address.getPort());
             try (var caller = caller("http://" + OUTSIDE, Map.of());
-                    var near = caller("http://127.0.0.1:1", Map.of());
-                    var without =
-                            caller("http://127.0.0.1:1", Map.of("GDD_CLIENT_PROXY", "none"))) {
+                    var near = caller(REFUSING.address(), Map.of());
+                    var without = caller(REFUSING.address(), Map.of("GDD_CLIENT_PROXY", "none"))) {
                 assertThat(name(caller)).isEqualTo("by proxy");
                 assertThatThrownBy(() -> name(near)).isInstanceOf(Unreachable.class);
                 assertThatThrownBy(() -> name(without)).isInstanceOf(Unreachable.class);

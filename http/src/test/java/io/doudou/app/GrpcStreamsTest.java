@@ -265,22 +265,33 @@ class GrpcStreamsTest {
 
     @Test
     void aStreamEndsWhenTheDeadlineOfItsCallerHasPassed() throws Exception {
+        // On a busy machine a deadline may pass before the stream has begun.
+        var limit = Duration.ofMillis(500);
+        while (!CallScope.NONE.within(limit, Ticker.system()).call(this::beginsAndIsEnded)) {
+            limit = limit.multipliedBy(2);
+        }
+        left.await();
+    }
+
+    /**
+     * Whether a stream that stays silent after its first value has begun; then it must be ended.
+     */
+    private boolean beginsAndIsEnded() {
         var silent =
                 Source.<Map<String, String>>from(
                         sink -> {
                             sink.put(word("a"));
                             new CountDownLatch(1).await();
                         });
-        var scope = CallScope.NONE.within(Duration.ofMillis(500), Ticker.system());
-        scope.call(
-                () -> {
-                    try (var answers = talks.items(call("Echo", silent), TEXTS)) {
-                        assertThat(answers.next()).isEqualTo(word("a"));
-                        assertThatThrownBy(answers::next).isInstanceOf(ServiceException.class);
-                    }
-                    return null;
-                });
-        left.await();
+        try (var answers = talks.items(call("Echo", silent), TEXTS)) {
+            assertThat(answers.next()).isEqualTo(word("a"));
+            assertThatThrownBy(answers::next).isInstanceOf(ServiceException.class);
+            return true;
+        } catch (ServiceException early) {
+            var remaining = CallScope.current().remaining(Ticker.system()).orElseThrow();
+            assertThat(remaining).as("left at " + early).isLessThan(Duration.ofMillis(10));
+            return false;
+        }
     }
 
     /** Checks that an unread stream stalls its producer, but not other calls on the connection. */

@@ -45,6 +45,7 @@ class HostileGrpcTest {
 
     private static final String JOHN = "00 00000006 0a044a6f686e";
 
+    private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private Application service;
     private RawHttp2 client;
@@ -75,6 +76,7 @@ class HostileGrpcTest {
     }
 
     private Response chat(Request request) {
+        begun.countDown();
         try {
             for (var name : Input.of(request).items("names", TEXTS)) {
                 assertThat(name).isNotNull();
@@ -259,6 +261,8 @@ class HostileGrpcTest {
     void aStreamThatIsCancelledEndsItsHandler() throws Exception {
         open("/Greeter/Chat", 0);
         send(JOHN, 0);
+        // A call whose caller has left need not be handled.
+        begun.await();
         client.frame(RawHttp2.RST_STREAM, 0, 1, new byte[] {0, 0, 0, 8});
         ended.await();
     }

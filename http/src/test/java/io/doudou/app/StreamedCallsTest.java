@@ -12,7 +12,6 @@ import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
-import io.doudou.http.ClientOptions;
 import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
@@ -24,7 +23,6 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
-import io.doudou.option.Settings;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
@@ -62,9 +60,9 @@ class StreamedCallsTest {
 
     @BeforeAll
     static void start() {
-        here = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
+        here = application(Map.of()).serve(routes()).start();
         var there = application(NodeKeys.local().serving()).serve(routes()).start();
-        shakeHands(trusting(NodeKeys.local(), there.address()));
+
         CALLERS.put(Place.HERE, here);
         CALLERS.put(Place.ELSEWHERE, caller(here, "http"));
         CALLERS.put(Place.CALLED, caller(here, "mucp"));
@@ -72,32 +70,19 @@ class StreamedCallsTest {
         CALLERS.put(Place.SECURE, caller(there, "https"));
         CALLERS.put(Place.SECURE_CALLED, caller(there, "mucps"));
         var backbone = OPENED.add(Backbone.inMemory());
-        OPENED.add(Application.with(local(Map.of()), backbone)).serve(routes()).start();
-        CALLERS.put(Place.CARRIED, OPENED.add(Application.with(local(Map.of()), backbone)));
+        OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
+        CALLERS.put(
+                Place.CARRIED, OPENED.add(Application.with(Local.settings(Map.of()), backbone)));
     }
 
     private static Application application(Map<String, String> environment) {
-        return OPENED.add(Application.with(local(environment)));
+        return OPENED.add(Local.application(environment));
     }
 
     private static Application caller(Application service, String scheme) {
-        return application(
-                trusting(NodeKeys.local(), service.address().replaceFirst("https?", scheme)));
-    }
-
-    private static Map<String, String> trusting(NodeKeys keys, String address) {
-        return Map.of("STREAMSVC", address, "GDD_CLIENT_TRUST", keys.certificate().toString());
-    }
-
-    /** The first handshake of a process loads classes for longer than the tests wait. */
-    private static void shakeHands(Map<String, String> trusting) {
-        try (var patient = Local.application(trusting)) {
-            assertThat(all(patient.client("streamsvc").items(count(1), INT))).hasSize(1);
-        }
-    }
-
-    private static Settings local(Map<String, String> environment) {
-        return Local.settings(environment).with(ClientOptions.TIMEOUT, Duration.ofSeconds(2));
+        var address = service.address().replaceFirst("https?", scheme);
+        var trust = NodeKeys.local().certificate().toString();
+        return application(Map.of("STREAMSVC", address, "GDD_CLIENT_TRUST", trust));
     }
 
     /** Where the called service lives. */
@@ -386,9 +371,10 @@ class StreamedCallsTest {
     @Test
     void theTimeLimitOfTheClientEndsWhenTheStreamBegins() {
         var call = call("Endless", "GET", "/endless").query("name", Scalar.STRING, "slow");
-        var deadline = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-        try (var values = client(Place.ELSEWHERE).items(call, TEXT)) {
+        var hasty = application(Map.of("STREAMSVC", here.address(), "GDD_CLIENT_TIMEOUT", "2s"));
+        try (var values = hasty.client("streamsvc").items(call, TEXT)) {
             assertThat(values.next()).startsWith("slow");
+            var deadline = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
             // The deadline of the reading thread still applies.
             assertThatThrownBy(() -> deadline.call(values::next))
                     .isInstanceOfAny(Cancelled.class, ServiceException.class);
@@ -412,7 +398,11 @@ class StreamedCallsTest {
     // Other processes.
 
     private static HttpRequest get(String path, String accept) {
-        return HttpRequest.newBuilder(URI.create(here.address() + path))
+        return get(here, path, accept);
+    }
+
+    private static HttpRequest get(Application service, String path, String accept) {
+        return HttpRequest.newBuilder(URI.create(service.address() + path))
                 .header("Accept", accept)
                 .build();
     }
@@ -456,8 +446,9 @@ class StreamedCallsTest {
 
     @Test
     void aSilentStreamOfEventsIsKeptAwake() throws Exception {
+        var eager = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
         try (var foreign = HttpClient.newHttpClient()) {
-            var request = get("/endless?name=awake", "text/event-stream");
+            var request = get(eager, "/endless?name=awake", "text/event-stream");
             var lines = foreign.send(request, BodyHandlers.ofLines()).body().iterator();
             assertThat(lines.next()).startsWith("data: ");
             assertThat(lines.next()).isEmpty();

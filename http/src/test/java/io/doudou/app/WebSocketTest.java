@@ -15,10 +15,9 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 import java.net.http.WebSocketHandshakeException;
@@ -36,23 +35,17 @@ import java.util.logging.StreamHandler;
 
 /** Calls streaming methods as a browser does, with the JDK's WebSocket client. */
 @Timeout(60)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebSocketTest {
 
     private static final String DEFLATE = "Sec-WebSocket-Extensions: permessage-deflate";
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final AtomicLong produced = new AtomicLong();
-    private Application service;
+    @AutoClose private Application service;
 
-    @BeforeAll
+    @BeforeEach
     void start() {
         service = start(Map.of());
-    }
-
-    @AfterAll
-    void stop() {
-        service.close();
     }
 
     private Application start(Map<String, String> settings) {
@@ -190,7 +183,7 @@ class WebSocketTest {
 
     @Test
     void everythingThatWasSentBeforeTheClientClosedIsRead() throws Exception {
-        events.clear();
+
         try (var ann = channel()) {
             for (int i = 0; i < 100; i++) {
                 ann.send("\"" + i + "\"");
@@ -248,7 +241,7 @@ class WebSocketTest {
 
     @Test
     void aMethodThatOnlySendsEndsWithTheConnection() throws Exception {
-        events.clear();
+
         try (var client = SocketClient.open(service.address() + "/endless")) {
             assertThat(client.next()).endsWith("x0\"");
             client.sendClose(1000);
@@ -412,8 +405,7 @@ class WebSocketTest {
 
     @Test
     void aClientThatDoesNotReadStopsTheMethodAndIsDisconnected() throws Exception {
-        events.clear();
-        produced.set(0);
+
         try (var strict = start(Map.of("GDD_WRITE_TIMEOUT", "500ms"));
                 var raw = new RawSocket(strict.address() + "/endless")) {
             assertThat(raw.response).startsWith("HTTP/1.1 101 ");

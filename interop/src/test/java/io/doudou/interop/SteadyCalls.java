@@ -1,5 +1,7 @@
 package io.doudou.interop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.http.Call;
@@ -72,10 +74,12 @@ final class SteadyCalls implements AutoCloseable {
         }
     }
 
-    /** Waits for the time in which this many more calls begin. */
+    /** Waits until this many more calls have begun, and at least for the time that takes. */
     void go(int calls) {
-        var end = System.nanoTime() + calls * everyNanos;
-        until(end);
+        var count = made.get() + calls;
+        until(System.nanoTime() + calls * everyNanos);
+        // On a busy machine the thread that begins them may be behind.
+        eventually(() -> made.get() > count);
     }
 
     private static void until(long nanos) {

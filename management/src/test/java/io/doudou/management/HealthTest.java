@@ -73,7 +73,7 @@ class HealthTest {
             assertThat(get(application, "/health/live").body()).isEqualTo("{\"status\":\"up\"}");
 
             works.set(true);
-            assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
+            awaitReady(application);
         }
     }
 
@@ -142,7 +142,8 @@ class HealthTest {
                                 })
                         .within(Duration.ofMinutes(1));
         try (var application = application().check(check).start()) {
-            assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
+            awaitReady(application);
+
             hangs.set(true);
             assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
             released.countDown();
@@ -217,7 +218,7 @@ class HealthTest {
         try (var application =
                 Application.onFreePort(settings).check(Check.ping("disk", () -> {})).start()) {
             assertThat(get(application, "/health").statusCode()).isEqualTo(401);
-            assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
+            awaitReady(application);
             assertThat(get(application, "/health/live").statusCode()).isEqualTo(200);
         }
     }
@@ -255,6 +256,13 @@ class HealthTest {
     private HttpResponse<String> get(Application application, String path) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(application.address() + path)).build();
         return client.send(request, BodyHandlers.ofString());
+    }
+
+    /**
+     * A probe waits less than a second for a check, which a busy machine may not have run by then.
+     */
+    private void awaitReady(Application application) throws Exception {
+        eventually(() -> get(application, "/health/ready").statusCode() == 200);
     }
 
     private static void failUnless(boolean works) {

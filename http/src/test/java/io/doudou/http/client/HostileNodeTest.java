@@ -154,7 +154,7 @@ class HostileNodeTest extends RawNodeTest {
     @Test
     void aResponseThatTricklesEndsWithTheLimitOfTheCall() throws Exception {
         var closed = new CountDownLatch(1);
-        converse(
+        converseOnOpenConnection(
                 line -> {
                     line.request();
                     line.say("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");

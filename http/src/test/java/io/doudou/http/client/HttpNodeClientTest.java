@@ -238,7 +238,7 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void waitingEndsWithTheLimitAndTheNodeIsToldByClosing() throws Exception {
         var closed = new CountDownLatch(1);
-        converse(
+        converseOnOpenConnection(
                 line -> {
                     line.request();
                     assertThat(line.in().read()).isEqualTo(-1);

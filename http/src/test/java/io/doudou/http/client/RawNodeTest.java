@@ -4,6 +4,8 @@ import static io.doudou.http.client.NodeClients.GET;
 import static io.doudou.http.client.NodeClients.body;
 import static io.doudou.http.client.NodeClients.later;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.doudou.http.socket.Insides;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeResponse.Shape;
@@ -37,6 +39,20 @@ abstract class RawNodeTest {
     /** Starts a node that answers every request with the same bytes. */
     void respond(String response) throws IOException {
         start(RawNode.saying(response));
+    }
+
+    /**
+     * Like {@link #converse}, for a connection that is open already, because on a busy machine a
+     * short time limit may end before one is.
+     */
+    void converseOnOpenConnection(RawNode.Conversation conversation) throws IOException {
+        converse(
+                line -> {
+                    line.request();
+                    line.say(RawNode.ok("open"));
+                    conversation.with(line);
+                });
+        assertThat(get()).isEqualTo("open");
     }
 
     void start(RawNode started) {

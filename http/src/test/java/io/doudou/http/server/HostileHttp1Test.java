@@ -341,7 +341,8 @@ class HostileHttp1Test {
                         .with(HttpOptions.READ_TIMEOUT, brief)
                         .with(HttpOptions.IDLE_TIMEOUT, brief);
         var echo = onPost("/echo", RunningServer::echo);
-        try (var hasty = RunningServer.of(settings, echo.consuming(MediaType.JSON));
+        var clock = new PausedTicker();
+        try (var hasty = RunningServer.of(clock, settings, echo.consuming(MediaType.JSON));
                 var silent = hasty.connect();
                 var slow = hasty.connect();
                 var half = hasty.connect();
@@ -349,6 +350,7 @@ class HostileHttp1Test {
             slow.send("GET /hello HT");
             half.send(POST + "Content-Length: 10\r\n\r\n12");
             idle.get("/nowhere");
+            clock.resume();
             assertThat(silent.isDismissed()).isTrue();
             assertThat(slow.answer().status()).isEqualTo(408);
             assertThat(slow.isClosed()).isTrue();

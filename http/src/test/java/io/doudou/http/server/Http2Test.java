@@ -203,9 +203,11 @@ class Http2Test {
                 Settings.none()
                         .with(HttpOptions.READ_TIMEOUT, brief)
                         .with(HttpOptions.IDLE_TIMEOUT, brief);
-        try (var plain = RunningServer.of(settings, routes());
+        var clock = new PausedTicker();
+        try (var plain = RunningServer.of(clock, settings, routes());
                 var client = plain.connectHttp2()) {
             client.post(1, 0, "/echo", "content-type", "application/json");
+            clock.resume();
             assertThat(client.next(RawHttp2.DATA).text()).contains("body.timeout");
             assertThat(client.next(RawHttp2.RST_STREAM).code()).isZero();
             assertThat(client.isClosed()).isTrue();

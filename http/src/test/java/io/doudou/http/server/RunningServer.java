@@ -48,18 +48,34 @@ public final class RunningServer implements AutoCloseable {
             ErrorForms errors,
             UnaryOperator<ServerParts> change)
             throws IOException {
+        this(settings, routes, errors, change, Ticker.system());
+    }
+
+    private RunningServer(
+            Settings settings,
+            List<Route> routes,
+            ErrorForms errors,
+            UnaryOperator<ServerParts> change,
+            Ticker clock)
+            throws IOException {
         var plain = FilterSettings.of(List.of(), List.of());
         var around =
                 new FilterSettings(
                         plain.outer(), plain.inner(), plain.tracing(), plain.admission(), errors);
         parts = change.apply(ServerParts.of(settings, Ticker.system(), routes, around));
-        server = new HttpServer(engine, settings, Ticker.system(), parts);
+        server = new HttpServer(engine, settings, clock, parts);
         server.start();
     }
 
     /** With all limits at their defaults but for {@code settings}. */
     static RunningServer of(Settings settings, Route... routes) throws IOException {
         return new RunningServer(local(settings), List.of(routes), ErrorForms.NONE, parts -> parts);
+    }
+
+    /** A server whose connections measure their timeouts with {@code clock}. */
+    static RunningServer of(Ticker clock, Settings settings, Route... routes) throws IOException {
+        return new RunningServer(
+                local(settings), List.of(routes), ErrorForms.NONE, parts -> parts, clock);
     }
 
     private static Settings local(Settings settings) {

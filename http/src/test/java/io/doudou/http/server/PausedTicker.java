@@ -1,0 +1,35 @@
+package io.doudou.http.server;
+
+import io.doudou.time.Ticker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/** The system clock, but it stands still until the test has prepared everything. Thread-safe. */
+final class PausedTicker implements Ticker {
+
+    private final Ticker system = Ticker.system();
+    private final long pausedNanos = system.nanos();
+    private volatile OptionalLong resumedNanos = OptionalLong.empty();
+
+    void resume() {
+        resumedNanos = OptionalLong.of(system.nanos());
+    }
+
+    @Override
+    public long nanos() {
+        var resumed = resumedNanos;
+        return pausedNanos + (resumed.isPresent() ? system.nanos() - resumed.getAsLong() : 0);
+    }
+
+    @Override
+    public Instant now() {
+        return system.now();
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+        system.sleep(duration);
+    }
+}
