@@ -22,6 +22,7 @@ final class CheckRun {
     private final long beganNanos;
     private final CompletableFuture<CheckResult> result = new CompletableFuture<>();
     private final Thread thread;
+    private volatile boolean hasReturned;
 
     // The result of the previous run, if there was one.
     private final @Nullable CheckResult before;
@@ -36,7 +37,7 @@ final class CheckRun {
                 Thread.ofPlatform()
                         .daemon()
                         .name("doudou-check-" + check.name())
-                        .unstarted(() -> result.complete(run(body)));
+                        .unstarted(() -> end(run(body)));
     }
 
     /** The code of a check. */
@@ -57,9 +58,9 @@ final class CheckRun {
         return run;
     }
 
-    /** Whether the check may run again: this run has a result, and its thread has ended. */
+    /** Whether the check may run again: this run has a result, and its code has returned. */
     boolean isOver() {
-        return result.isDone() && !thread.isAlive();
+        return result.isDone() && hasReturned;
     }
 
     /** Waits for the check until {@code endNanos}, and then returns the previous result. */
@@ -106,6 +107,12 @@ final class CheckRun {
             return down(
                     message == null || message.isBlank() ? failure.getClass().getName() : message);
         }
+    }
+
+    private void end(CheckResult outcome) {
+        // Set first: a caller that has the result and asks again must get a new run.
+        hasReturned = true;
+        result.complete(outcome);
     }
 
     private CheckResult down(String problem) {

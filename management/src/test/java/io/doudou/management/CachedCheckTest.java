@@ -8,6 +8,7 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -49,5 +50,20 @@ class CachedCheckTest {
         assertThat(second).isSameAs(first);
         assertThat(first.await().isUp()).isTrue();
         assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void aCheckThatHasEndedRunsAgainForTheNextCaller() throws Exception {
+        var runs = new AtomicInteger();
+        var check =
+                new CachedCheck(
+                        Check.ping("db", () -> {}).within(Duration.ofMinutes(1)),
+                        runs::incrementAndGet,
+                        Ticker.system());
+
+        for (int i = 1; i <= 200; i++) {
+            check.begun().await();
+            assertThat(runs).hasValue(i);
+        }
     }
 }
