@@ -116,9 +116,9 @@ public final class HttpOptions {
     public static final Option<Duration> HEADER_TIMEOUT = limit("GDD_HTTP_HEADER_TIMEOUT", 10);
 
     /**
-     * How long a handler may take, from the end of the request's headers to the beginning of its
-     * response; then it is interrupted and the response is a 504. A caller may ask for less, not
-     * for more. An upload has {@link #UPLOAD_TIMEOUT} in addition.
+     * How long a handler may take, from its start to the beginning of its response; then it is
+     * interrupted and the response is a 504. A caller may ask for less, not for more. An upload has
+     * {@link #UPLOAD_TIMEOUT} in addition.
      */
     public static final Option<Duration> REQUEST_TIMEOUT = limit("GDD_HTTP_REQUEST_TIMEOUT", 60);
 
@@ -129,8 +129,9 @@ public final class HttpOptions {
     public static final Option<Duration> UPLOAD_TIMEOUT = limit("GDD_HTTP_UPLOAD_TIMEOUT", 600);
 
     /**
-     * The maximum number of open connections; further ones are closed at once. Each costs memory
-     * and a file descriptor, so raise the process's limit of open files with it.
+     * The maximum number of open connections; further ones are closed at once. Running HTTP/2
+     * requests count as connections, too. Each costs memory and a file descriptor, so raise the
+     * process's limit of open files with it.
      */
     public static final Option<Integer> CONNECTIONS_MAX =
             Option.integer("GDD_HTTP_CONNECTIONS_MAX", 20_000).atLeast(1);

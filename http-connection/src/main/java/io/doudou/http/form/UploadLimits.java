@@ -7,9 +7,9 @@ import java.nio.file.Path;
 /**
  * The limits and the temporary directory for multipart uploads.
  *
- * @param memoryBytesMax see {@link HttpOptions#UPLOAD_MEMORY_BYTES_MAX}
- * @param partsMax see {@link HttpOptions#UPLOAD_PARTS_MAX}
- * @param folder see {@link HttpOptions#UPLOAD_FOLDER}
+ * @param memoryBytesMax see {@code HttpOptions.UPLOAD_MEMORY_BYTES_MAX}
+ * @param partsMax see {@code HttpOptions.UPLOAD_PARTS_MAX}
+ * @param folder see {@code HttpOptions.UPLOAD_FOLDER}
  * @param budget the memory of all bodies of the server
  */
 public record UploadLimits(int memoryBytesMax, int partsMax, Path folder, MemoryBudget budget) {}

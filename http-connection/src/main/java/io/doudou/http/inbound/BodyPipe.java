@@ -41,7 +41,7 @@ public final class BodyPipe extends PieceInput implements Keeper {
 
     /**
      * @param bytesMax length of the whole body
-     * @param isLines whether the reader keeps what it has read until a line is complete
+     * @param isLines whether the reader buffers whole lines, which then count against the budget
      * @param budget for queued bytes; fewer are queued when memory is short
      * @param resume makes the loop resume reading; called by the reader's thread
      */

@@ -5,8 +5,8 @@ import io.doudou.time.Ticker;
 import java.util.function.LongConsumer;
 
 /**
- * The clock and timeout scheduler for the connections of one event loop. Confined to that loop,
- * except for {@link #dateLine}.
+ * The clock, the {@code Date} header and the timeout scheduler for the connections of one event
+ * loop. Confined to that loop, except for {@link #dateLine}.
  */
 public final class LoopClock {
 

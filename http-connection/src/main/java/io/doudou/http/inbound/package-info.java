@@ -1,5 +1,7 @@
 /**
- * Reads requests from clients: headers and bodies, within limits of size, time and memory.
+ * Reads requests from clients: headers and bodies, within limits of size, time and memory. Also has
+ * the other parts of a server connection that need no public HTTP type: its clock, its PEM files,
+ * and the detection of clients that have stopped reading.
  *
  * <p>Nearly everything is confined to the event loop of its connection. Sees {@code http.loop},
  * {@code http.memory}, {@code http.text} and {@code http.wire}. Begin with {@link

@@ -13,7 +13,8 @@ import java.util.concurrent.Executor;
  * Decides on which thread a handler runs; no other class does. Thread-safe.
  *
  * <p>A handler runs on a virtual thread of its own and may block. Its carrier thread is one of the
- * JDK's, or the event loop of the connection that the request came from.
+ * JDK's, or the event loop of the connection that the request came from. Only while virtual threads
+ * starve does it get a platform thread ({@link SchedulerWatch}).
  */
 public final class HandlerThreads {
 
@@ -85,7 +86,7 @@ public final class HandlerThreads {
         }
     }
 
-    /** Records how long the handlers of a route block their loop; one for each route. */
+    /** Creates the record of how long the handlers of a route block their loop; one per route. */
     public RoutePace pace(String route) {
         return new RoutePace(route);
     }

@@ -100,7 +100,10 @@ final class RunningHandlers {
         return hasLoopRefused || (loop instanceof ExecutorService service && service.isShutdown());
     }
 
-    /** The handlers that were running at several checks in a row. Schedules the next check. */
+    /**
+     * The handlers that the loop found running at several checks in a row, as of its last check.
+     * Asks the loop for the next one.
+     */
     List<LongRun> longRuns() {
         try {
             loop.execute(this::look);
@@ -131,7 +134,7 @@ final class RunningHandlers {
         private final Thread thread;
         private volatile boolean hasBegun;
 
-        // Confined to the loop.
+        // Confined to the loop. Running handlers form a linked list, which ends at newest.
         private @Nullable Run older;
         private @Nullable Run newer;
         private int looks;

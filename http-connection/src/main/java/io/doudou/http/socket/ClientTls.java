@@ -27,8 +27,8 @@ import java.util.List;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The TLS settings of clients: TLS 1.2 and 1.3, and the certificate of a node must have its host
- * name. Thread-safe.
+ * The TLS settings of clients: TLS 1.2 and 1.3, and the certificate of a node must be issued for
+ * its host name. Thread-safe.
  */
 public final class ClientTls {
 

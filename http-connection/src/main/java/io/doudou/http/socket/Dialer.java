@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Opens connections to nodes: HTTP/1.1, or HTTP/2 if TLS negotiates it. Thread-safe. */
+/**
+ * Opens connections to nodes: HTTP/1.1, or HTTP/2 if TLS negotiates it or the address demands it.
+ * Thread-safe.
+ */
 public final class Dialer implements AutoCloseable {
 
     private final ClientLimits limits;

@@ -108,7 +108,7 @@ final class Exchange implements Liveness.Reading {
      * Sends the request and waits for as much of the response as the caller asked for. Called once,
      * by the caller.
      *
-     * @return empty when the connection had ended before anything was sent
+     * @return empty when the connection ended before the node read the request
      */
     Optional<NodeResponse> run() {
         if (!trySend() && !home.run(this::begin)) {
@@ -160,7 +160,7 @@ final class Exchange implements Liveness.Reading {
         return request;
     }
 
-    // The methods from here to pump() run on the loop.
+    // The methods from here to stopPump() run on the loop; trySend() also calls noteBegin().
 
     private void begin() {
         if (!released) {
@@ -295,8 +295,8 @@ final class Exchange implements Liveness.Reading {
     }
 
     /**
-     * The connection ended before this exchange began, as all do at some age. The node has not
-     * failed, and another connection can be tried; streamed values are not resent.
+     * The node has not read the request, because the connection was ending, as all do at some age.
+     * The node has not failed, and another connection can be tried; streamed values are not resent.
      */
     void tooLate(Throwable cause) {
         if (request.isStreaming()) {
@@ -433,7 +433,7 @@ final class Exchange implements Liveness.Reading {
         abandon();
     }
 
-    /** Returns the connection to the pool. */
+    /** Returns the connection to the pool, which closes it unless it is reusable. */
     private void release(boolean reusable) {
         released();
         if (reusable) {
@@ -476,7 +476,8 @@ final class Exchange implements Liveness.Reading {
         }
     }
 
-    // Called by the thread that sends streamed values.
+    // Request bodies that are sent in pieces. ItemPump calls the methods that are not private on
+    // its own thread; the private ones run on the loop.
 
     boolean isOpened() {
         return opened;

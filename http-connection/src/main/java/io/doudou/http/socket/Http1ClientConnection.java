@@ -18,7 +18,7 @@ import java.nio.channels.ClosedChannelException;
 
 /**
  * An HTTP/1.1 connection of a client: serves one exchange after another. Confined to its event
- * loop, except for {@link #trySend}.
+ * loop, except as {@link ClientConnection} says.
  *
  * <p>Bytes that arrive while no request is open, or after the end of a response, end the
  * connection: the next caller would take them for the beginning of its response.

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /**
  * An HTTP/2 connection of a client, which serves several exchanges at a time, each on a stream.
- * Confined to its event loop.
+ * Confined to its event loop, except as {@link ClientConnection} says.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel; that is handled.
 final class Http2ClientConnection extends ChannelInboundHandlerAdapter implements ClientConnection {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Whether a node is alive, according to its registry and its responses. Calls that wait for a
- * response check this several times a second. Thread-safe.
+ * response check this every {@link ClientLoop#ROUND}. Thread-safe.
  */
 final class Liveness {
 

@@ -20,7 +20,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
 
     private static final Logger LOG = System.getLogger(NodeConnections.class.getName());
 
-    /** The pause after a successful probe. */
+    /** The shortest time between the end of a probe and the next one. */
     private static final Duration BETWEEN_PROBES = Duration.ofSeconds(2);
 
     /** How many connections to try, because a chosen one may end before it is used. */

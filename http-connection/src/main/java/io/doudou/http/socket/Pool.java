@@ -117,7 +117,8 @@ final class Pool<C> implements AutoCloseable {
      *
      * @param home the preferred event loop
      * @param endNanos when to give up
-     * @throws Unreachable when no connection could be opened or became free in time
+     * @throws Unreachable when no connection could be opened or became free in time, when too many
+     *     callers wait, or when the pool is closed
      * @throws InterruptedException when the thread is interrupted
      */
     Seat<C> take(@Nullable Object home, long endNanos) throws InterruptedException {
@@ -196,8 +197,8 @@ final class Pool<C> implements AutoCloseable {
     }
 
     /**
-     * Returns a connection that must not be used again, and closes it. One with several callers
-     * stays open for the others.
+     * Returns a connection whose exchange was broken off, and closes it. A multiplexed connection
+     * stays in use, because only one of its streams has ended.
      */
     void drop(Seat<C> seat) {
         if (seat.capacity > 1) {

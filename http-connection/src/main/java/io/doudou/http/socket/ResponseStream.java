@@ -28,7 +28,9 @@ public final class ResponseStream extends PieceInput {
 
     /** Which time limit ends the wait for the next piece. */
     enum Wait {
-        /** The limit of the call, which always has one. */
+        /**
+         * The caller's deadline if that comes first; else the rest of the timeout, for each wait.
+         */
         CALL,
         /** The deadline of the code that reads the stream, if it has one. */
         READER

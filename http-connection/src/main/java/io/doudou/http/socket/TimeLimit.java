@@ -10,7 +10,8 @@ import java.util.function.BooleanSupplier;
  * The timeout for a response, and the error to report when it expires.
  *
  * @param endNanos the deadline, in the ticker's time
- * @param ofCaller whether it is the deadline of the incoming call that this thread serves
+ * @param ofCaller whether it is the deadline of the current call scope, and not the client's own
+ *     timeout
  * @param said the end of the error message: {@code no response within 5s}
  * @param elsewhere whether the call can be retried at another node, so that it is aborted as soon
  *     as this one is suspect; called by event loops

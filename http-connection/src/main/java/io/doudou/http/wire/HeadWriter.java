@@ -9,8 +9,8 @@ import java.util.Arrays;
 
 /**
  * Writes the start line and headers of HTTP/1.1 messages, including the framing header (RFC 9112).
- * Confined to its event loop. Its caller has checked that each character fits into a byte and that
- * none ends a line.
+ * Not thread-safe. Its caller has checked that each character fits into a byte and that none ends a
+ * line.
  */
 public final class HeadWriter {
 

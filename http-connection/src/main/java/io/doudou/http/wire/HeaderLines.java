@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Strictly parses the header lines of one request or response, and determines the body framing (RFC
- * 9112, 5 and 6). One instance per connection.
+ * 9112, 5 and 6). One instance per message.
  */
 public final class HeaderLines {
 

@@ -111,7 +111,9 @@ final class BalancedClient implements Client, AutoCloseable {
         private Optional<Duration> retryAfter = Optional.empty();
         private boolean repeatable;
         private boolean isNodeLost;
+        // Whether the attempt found no free connection, for which the node is not to blame.
         private boolean isWithoutConnection;
+        // Whether the attempt bypasses an open circuit breaker, because those of all nodes are.
         private boolean isAnyway;
 
         Attempts(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {

@@ -8,13 +8,14 @@ import io.doudou.http.socket.TimeLimit;
  * Sends requests to a service and returns the responses. Blocks; thread-safe.
  *
  * <p>When it returns, the response has begun, and a later failure of the connection is not retried.
- * When it throws, no response has begun, and the type of the {@link
- * io.doudou.fault.ServiceException} says what the caller may do.
+ * When it throws, the type of the {@link io.doudou.fault.ServiceException} says what the caller may
+ * do. The client of one node returns error responses; {@code BalancedClient} throws them.
  */
 public interface Client {
 
     /**
-     * Makes one attempt.
+     * Sends a request: once if this is the client of one node, with retries if it chooses among the
+     * nodes of a service.
      *
      * @param shape how much of the body to wait for
      */

@@ -128,7 +128,7 @@ public final class Clients implements AutoCloseable {
                 Lifetime.of(settings.get(ClientOptions.CONNECTION_AGE)));
     }
 
-    /** The client of a service; each call returns the same one. */
+    /** The client of a service, which is created once. */
     public Client client(String service) {
         var known = clients.get(service);
         return known != null
@@ -154,8 +154,8 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * The client of one address, for callers that need a particular node; each call returns the
-     * same one.
+     * The client of one address, for callers that need a particular node. All clients of an address
+     * share their connections.
      *
      * @param service the name of the node in messages
      */

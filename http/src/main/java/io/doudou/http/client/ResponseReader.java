@@ -62,7 +62,7 @@ final class ResponseReader {
      * Returns the response if it is successful.
      *
      * @throws Fault when the node refused: the fault that its handler threw
-     * @throws Malformed when the status is not valid for a call
+     * @throws Malformed when the status is not valid for a call, or the response is too large
      * @throws Unknown when the response broke off
      */
     static NodeResponse good(NodeResponse response) {

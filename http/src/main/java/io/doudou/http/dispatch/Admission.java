@@ -50,7 +50,7 @@ public final class Admission {
     private final LongAdder denied = new LongAdder();
     private final LongAdder tooMany = new LongAdder();
 
-    /** Admits all callers without rate limits, except to routes that need a login. */
+    /** Has no logins and no rate limits. Routes that need a login refuse all remote callers. */
     public static Admission open() {
         return new Admission(List.of(), RateLimits.NONE);
     }

@@ -75,7 +75,7 @@ public final class Dispatcher {
         this.next = next;
     }
 
-    /** Creates a dispatcher that makes each request wait for the next dispatcher. */
+    /** For live reload: a dispatcher that makes each request wait for the next dispatcher. */
     public Dispatcher holding(Future<Dispatcher> until) {
         var holding = new Dispatcher(filters, threads, root, scheme, until);
         holding.protocols = protocols;

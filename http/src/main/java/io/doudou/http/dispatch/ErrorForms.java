@@ -14,8 +14,9 @@ import java.util.Optional;
 /**
  * The format of error responses for each route. Immutable.
  *
- * @param own the forms of the routes of services; empty: problem documents
- * @param usual the format for requests without a route; null: problem documents
+ * @param own the format of each route of a service; empty: problem documents
+ * @param usual the format for all other requests: that of the first service that has one; null:
+ *     problem documents
  */
 public record ErrorForms(Map<Route, Optional<ErrorForm<?>>> own, @Nullable ErrorForm<?> usual) {
 

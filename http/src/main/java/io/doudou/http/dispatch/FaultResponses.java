@@ -88,8 +88,8 @@ public final class FaultResponses {
     }
 
     /**
-     * Like {@link #response(Throwable, String, String)}, in the caller's error format. Other
-     * protocols convert the problem document themselves.
+     * The {@link #refusal} for an HTTP request. For other protocols a problem document, which they
+     * convert themselves.
      */
     public Response response(Throwable failure, String path, Request request) {
         var id = CallScope.current().requestId();
@@ -98,7 +98,10 @@ public final class FaultResponses {
                 : response(failure, path, id);
     }
 
-    /** The error response for an HTTP request that did not reach a handler. */
+    /**
+     * The error response for an HTTP request, with the error format and the status for invalid
+     * requests that its service has chosen.
+     */
     public Response refusal(Throwable failure, String path, String requestId) {
         var known =
                 failure instanceof Fault fault && fault.status() == INVALID
@@ -152,8 +155,8 @@ public final class FaultResponses {
     }
 
     /**
-     * The response to a request that ended with {@code failure}. A 5xx is logged with the request
-     * id, the cause, and the service and node that failed.
+     * The problem document for a request that ended with {@code failure}. A 5xx other than 501 is
+     * logged with the request id, the cause, and the service and node that failed.
      */
     public Response response(Throwable failure, String path, String requestId) {
         var fault = fault(failure);

@@ -11,7 +11,7 @@ import java.util.function.Function;
 /**
  * The filters and settings that programs and management extensions add around handlers.
  *
- * @param outer filters around matched routes, one for each, outside of the built-in ones
+ * @param outer create a filter for each route, which runs outside of the built-in ones
  * @param inner filters around matched routes, inside of the built-in ones
  * @param tracing records all requests, those without a route included; empty: they are not recorded
  * @param admission decides which callers may use a route

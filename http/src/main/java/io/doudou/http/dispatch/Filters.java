@@ -18,7 +18,8 @@ import java.util.function.Function;
 
 /**
  * The filters around handlers, from the outside to the inside: those of management extensions, such
- * as metrics, then the built-in ones, then those of the program.
+ * as metrics, then the built-in ones, tracing and the conversion of exceptions to responses, access
+ * control, decompression, and then those of the program.
  */
 public final class Filters {
 
@@ -73,7 +74,7 @@ public final class Filters {
                 .of(route, (fault, request) -> formed.response(fault, instance(request), request));
     }
 
-    /** Decompresses the body of a request, unless its route takes bodies of any type. */
+    /** Decompresses the body of a request, unless its route takes a raw stream or one of values. */
     private Handler decompressed(Route route, Handler handler) {
         return route.consumes()
                 .map(

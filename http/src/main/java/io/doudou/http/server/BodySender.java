@@ -155,7 +155,7 @@ final class BodySender {
         trailers = FieldList.from(end.trailers());
     }
 
-    /** Adds trailers, unless the body's last frame has its own. */
+    /** Sets the trailers. The frames of a protocol replace them with their own. */
     void followWith(FieldList headers) {
         trailers = headers;
     }

@@ -39,7 +39,7 @@ final class DirectResponse {
      * loop waits. At least one of them sees the flag of the other.
      */
 
-    /** Larger responses are counted by the memory budget, which only the loop uses. */
+    /** Larger responses count as memory of their connection, which only the loop may change. */
     private static final int BYTES_MAX = MemoryBudget.SMALL_BYTES;
 
     /** Problem documents may need another format for some callers, which the loop handles. */

@@ -13,8 +13,8 @@ import java.util.function.IntConsumer;
 
 /**
  * The connection of one exchange: an HTTP/1 connection, which serves one request after another, or
- * a single stream of an HTTP/2 connection. All methods but {@link #roomFirst} are called on its
- * event loop.
+ * a single stream of an HTTP/2 connection. All methods but {@link #loop} and {@link #roomFirst} are
+ * called on its event loop.
  */
 interface ExchangeConnection {
 

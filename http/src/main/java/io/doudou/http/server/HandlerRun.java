@@ -64,7 +64,7 @@ final class HandlerRun implements Runnable {
         }
     }
 
-    /** The response that the loop has to send; null when it was sent here. */
+    /** The response that is still to be sent; null when its body was streamed from here. */
     private @Nullable Response response() {
         try {
             return respond(handler.handle(request));

@@ -124,7 +124,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     public void handlerAdded(ChannelHandlerContext context) {
         output.limitWaiting(true);
         if (context.pipeline().get(SslHandler.class) == null) {
-            output.isPlain();
+            output.allowDirect();
         }
         home.add(this);
         if (home.isDraining()) {

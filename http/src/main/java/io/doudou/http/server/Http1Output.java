@@ -73,8 +73,8 @@ final class Http1Output {
         return channel.isWritable();
     }
 
-    /** The connection does not use TLS, so bytes can be written directly to its socket. */
-    void isPlain() {
+    /** Lets handlers write to the socket themselves. Only for connections without TLS. */
+    void allowDirect() {
         socket = channel instanceof OpenSocket open ? open.socket() : null;
     }
 

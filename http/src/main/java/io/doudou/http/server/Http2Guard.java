@@ -27,8 +27,8 @@ import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
 /**
- * Manages one HTTP/2 connection as a whole: its idle timeout and shutdown. Each {@link Http2Stream}
- * manages itself. Confined to its event loop.
+ * Manages one HTTP/2 connection as a whole: its timeouts, its maximum age and its shutdown. Each
+ * {@link Http2Stream} manages itself. Confined to its event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel; that is handled.
 final class Http2Guard extends ChannelInboundHandlerAdapter implements ServerLoop.Member {

@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Converts headers between HTTP/2 and the server's own types (RFC 9113, 8.2 and 8.3). Netty has
- * checked names; values are checked here, because a CR or LF in one would begin a new header
- * wherever it is written as HTTP/1.
+ * Converts headers between HTTP/2 and the server's own types (RFC 9113, 8.2 and 8.3). Checks the
+ * pseudo-headers itself, and leaves the others to {@link Http2Fields}.
  */
 final class Http2Head {
 

@@ -76,7 +76,7 @@ final class ServerExchange {
     private RouteTable.@Nullable Found found;
     private @Nullable BodySender outlet;
 
-    // The call, if its protocol is not HTTP with JSON; null if the path selects the route.
+    // The request in another protocol, such as gRPC; null if the path selects the route.
     private @Nullable ProtocolRequest spoken;
     private long endNanos;
     private boolean hasEnd;
@@ -90,7 +90,7 @@ final class ServerExchange {
     private long deadlineNanos;
     private @Nullable Thread thread;
 
-    // Null when the loop itself runs the handler.
+    // Null when the loop itself runs the handler (GDD_HTTP_THREADS=loop).
     private @Nullable RunningHandler handler;
 
     // How the handler's thread may send the response; null when only the loop may.
@@ -239,7 +239,7 @@ final class ServerExchange {
         }
     }
 
-    /** Ends the exchange when it has taken too long. */
+    /** Enforces the time limits of the exchange, and sends heartbeats on an idle stream. */
     void check(long nowNanos) {
         if (isLasting && body.isUnwanted()) {
             endLasting();
@@ -386,8 +386,9 @@ final class ServerExchange {
     }
 
     /**
-     * The loop needs this exchange to end, because the client has sent more or is gone. Does
-     * nothing while the handler runs, which then notifies the loop.
+     * Ends the exchange if the handler's thread has sent the response itself. If it does so later,
+     * it notifies the loop. Called when the client has sent more or is gone, and when the server
+     * stops.
      */
     void await() {
         if (direct != null && direct.await()) {
@@ -597,7 +598,7 @@ final class ServerExchange {
     }
 
     /** Ends a stream of values, whatever its handler does, and sends the reason. */
-    void endStream(Fault reason) {
+    private void endStream(Fault reason) {
         if (state == State.RUNNING) {
             expire(reason);
         } else if (state == State.RESPONDING && outlet != null) {

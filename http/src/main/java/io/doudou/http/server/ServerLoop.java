@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ServerLoop {
 
-    /** A connection that this loop manages. */
+    /** A connection that this loop manages, or one stream of an HTTP/2 connection. */
     interface Member {
 
         /** Enforces timeouts. */
@@ -79,7 +79,7 @@ final class ServerLoop {
 
     /**
      * @param shortest the shortest of the time limits that members check
-     * @param membersMax how many connections this loop takes
+     * @param membersMax from how many connections and streams on this loop refuses new connections
      */
     ServerLoop(EventLoop loop, Ticker ticker, Duration shortest, int membersMax) {
         this.loop = loop;
@@ -175,7 +175,7 @@ final class ServerLoop {
         List.copyOf(members).forEach(Member::retire);
     }
 
-    /** Closes idle connections now, the others when done; then calls {@code quiet}. */
+    /** Closes each connection as soon as it is idle; calls {@code quiet} when no request runs. */
     void drain(Runnable quiet) {
         whenQuiet = quiet;
         List.copyOf(members).forEach(Member::drain);

@@ -2,7 +2,7 @@
  * The server: decodes requests over HTTP/1 and HTTP/2, within limits of size and time, and sends
  * the responses.
  *
- * <p>Everything here is confined to the event loop of its connection; handlers run elsewhere and
+ * <p>Nearly everything is confined to the event loop of its connection; handlers run elsewhere and
  * return their responses, or send small ones themselves ({@code DirectResponse}). Sees {@code
  * http}, {@code http.dispatch}, {@code http.filter}, {@code http.form}, {@code http.inbound},
  * {@code http.items}, {@code http.loop}, {@code http.memory}, {@code http.protocol}, {@code
