@@ -35,6 +35,7 @@ final class Announcement {
             in -> in.list(EndpointJson.CODEC::read);
 
     private final Registry registry;
+    private final String address;
     private final List<Service> services = new ArrayList<>();
 
     /**
@@ -50,6 +51,7 @@ final class Announcement {
             AnnouncedAddress announced,
             RandomGenerator random) {
         this.registry = registry;
+        this.address = announced.address();
         var byName = new LinkedHashMap<String, List<Routes>>();
         for (var routes : served) {
             byName.computeIfAbsent(routes.service(), _ -> new ArrayList<>()).add(routes);
@@ -61,6 +63,10 @@ final class Announcement {
         for (var service : services) {
             registry.register(service);
         }
+    }
+
+    String address() {
+        return address;
     }
 
     List<Service> services() {

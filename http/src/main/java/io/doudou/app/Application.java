@@ -18,7 +18,6 @@ import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.LogLevels;
 import io.doudou.http.LoginScheme;
-import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.Surface;
@@ -27,11 +26,6 @@ import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
 import io.doudou.http.client.TypedClient;
 import io.doudou.http.dispatch.Admission;
-import io.doudou.http.dispatch.ErrorForms;
-import io.doudou.http.dispatch.FilterSettings;
-import io.doudou.http.server.HttpServer;
-import io.doudou.http.server.Listening;
-import io.doudou.http.server.ServerParts;
 import io.doudou.job.Job;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
@@ -48,16 +42,12 @@ import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -74,8 +64,6 @@ import java.util.random.RandomGenerator;
  * }</pre>
  */
 public final class Application implements AutoCloseable {
-
-    private static final Logger LOG = System.getLogger(Application.class.getName());
 
     private final Settings settings;
     private final ManagementExtensions managementExtensions;
@@ -385,75 +373,18 @@ public final class Application implements AutoCloseable {
         }
         services.replaceAll(Routes::inChosenEncoding);
         var mount = managementExtensions.mount(new View(), live.isEmpty() && !connections.shares());
-        var routes = new ArrayList<>(Versions.merged(services));
-        admission.check(routes);
-        routes.addAll(mount.routes());
-        var inFlight = new InFlight();
-        var around = new ArrayList<>(mount.around());
-        live.ifPresent(port -> around.addFirst(route -> inFlight));
-        var untraced = Set.copyOf(mount.routes());
-        var parts =
-                ServerParts.of(
-                        settings,
-                        ticker,
-                        routes,
-                        new FilterSettings(
-                                around,
-                                filters,
-                                route -> tracing.filter(by -> !untraced.contains(route)),
-                                admission,
-                                ErrorForms.of(services)));
-        var incoming =
-                new IncomingCalls(
-                        parts.dispatcher(),
-                        announced(),
-                        protocols,
-                        connections.codecs(),
-                        settings,
-                        ticker,
-                        () -> ready);
-        incoming.open(parts.threads(), connections.broker());
-        var server = connections.shares() ? new NoPort() : listening(parts, inFlight, mount);
-        var root = settings.get(HttpOptions.ROUTE_ROOT_PATH);
-        var carried = incoming.carried(connections.callProtocols());
-        var arrivals = carried.map(IncomingCalls.Carried::arrivals);
-        var transport = connections.callProtocols().name();
-        var place =
-                carried.map(
-                                each ->
-                                        AnnouncedAddress.in(
-                                                each.protocol(),
-                                                transport,
-                                                each.arrivals().address()))
-                        .orElseGet(
-                                () ->
-                                        AnnouncedAddress.http(
-                                                transport,
-                                                advertised(server.address())
-                                                        + incoming.root(transport)))
-                        .withPages(server);
-        var announcement =
-                new Announcement(settings, connections.registry(), announced(), place, random);
-        running =
-                RunningParts.of(
-                        settings,
-                        server,
-                        arrivals,
-                        announcement,
-                        subscriptions,
-                        parts,
-                        services,
-                        ticker);
+        var setup =
+                new ServerSetup(
+                        settings, connections, live, services, mount, filters, admission, ticker);
+        var routes = setup.routes();
+        var parts = setup.open(routes, protocols, tracing, subscriptions, random, () -> ready);
+        running = parts;
         ready = true;
-        announcement.make();
-        var isOverHttp = arrivals.isEmpty() && !connections.shares();
-        if (isOverHttp && Plugins.tellsOthers(settings) && !announced().isEmpty()) {
-            AddressCheck.begin(settings, ticker, place.address(), () -> ready);
-        }
+        register(parts);
         subscriptions.begin(broker());
-        jobs.begin(connections.registry(), announcement.services());
+        jobs.begin(connections.registry(), parts.announcement().services());
         if (live.isEmpty() || live.get().isFirst()) {
-            launch.started(routes, root, server.address());
+            launch.started(routes, settings.get(HttpOptions.ROUTE_ROOT_PATH), address());
             if (authenticators.isEmpty()) {
                 launch.warnOfMissingLogin(routes);
             }
@@ -462,47 +393,13 @@ public final class Application implements AutoCloseable {
         return this;
     }
 
-    private Listening listening(
-            ServerParts parts, InFlight inFlight, ManagementExtensions.Mounted mount) {
-        try {
-            if (live.isPresent()) {
-                return live.get().answer(settings, ticker, parts, inFlight);
-            }
-            var server = new HttpServer(connections.engine(), settings, ticker, parts);
-            server.start(ServerAddress.portMax(settings));
-            var others = new ArrayList<HttpServer>();
-            for (var own : mount.ports().entrySet()) {
-                others.add(listening(own.getKey(), own.getValue(), parts, mount));
-            }
-            return others.isEmpty() ? server : new SeveralPorts(server, others);
-        } catch (IOException taken) {
-            throw new UncheckedIOException(String.valueOf(taken.getMessage()), taken);
+    /** Registers the services, and starts to check that their address can be reached. */
+    private void register(RunningParts parts) {
+        parts.announcement().make();
+        var isOverHttp = parts.arrivals().isEmpty() && !connections.shares();
+        if (isOverHttp && Plugins.tellsOthers(settings) && !services.isEmpty()) {
+            AddressCheck.begin(settings, ticker, parts.announcement().address(), () -> ready);
         }
-    }
-
-    /** Opens a management port, which shares memory and threads with the services. */
-    private HttpServer listening(
-            Option<Integer> port,
-            List<Route> routes,
-            ServerParts parts,
-            ManagementExtensions.Mounted mount)
-            throws IOException {
-        var around = FilterSettings.of(mount.around(), filters).with(admission);
-        var pages = ServerParts.of(settings, ticker, routes, around).dispatcher();
-        var server =
-                new HttpServer(connections.engine(), settings, ticker, parts.with(pages), port);
-        server.start();
-        var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
-        LOG.log(Level.INFO, "the pages of " + port.key() + " are at " + at);
-        return server;
-    }
-
-    /** The services under their registered names. */
-    private List<Routes> announced() {
-        var name = settings.get(ApplicationOptions.SERVICE_NAME);
-        return name.isEmpty() || services.size() != 1
-                ? services
-                : List.of(services.getFirst().named(name));
     }
 
     /**
@@ -567,13 +464,6 @@ public final class Application implements AutoCloseable {
     /** The advertised address of the server, without the root path. */
     private String advertised() {
         return AdvertisedAddress.address(settings, address(), connections.registry()::host);
-    }
-
-    /** The address to register. Asking the registry joins a cluster, so only services do that. */
-    private String advertised(String listening) {
-        return announced().isEmpty()
-                ? listening
-                : AdvertisedAddress.address(settings, listening, connections.registry()::host);
     }
 
     /**

@@ -1,0 +1,168 @@
+package io.doudou.app;
+
+import io.doudou.http.Filter;
+import io.doudou.http.HttpOptions;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.http.Tracing;
+import io.doudou.http.dispatch.Admission;
+import io.doudou.http.dispatch.ErrorForms;
+import io.doudou.http.dispatch.FilterSettings;
+import io.doudou.http.server.HttpServer;
+import io.doudou.http.server.Listening;
+import io.doudou.http.server.ServerParts;
+import io.doudou.option.Option;
+import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Builds the server of an application when it starts: joins routes and filters, opens the ports,
+ * and chooses the address to register.
+ *
+ * @param live the open ports of live reload; empty in production
+ * @param mount the routes and filters of management extensions
+ * @param filters those of the program
+ */
+record ServerSetup(
+        Settings settings,
+        Connections connections,
+        Optional<LivePort> live,
+        List<Routes> services,
+        ManagementExtensions.Mounted mount,
+        List<Filter> filters,
+        Admission admission,
+        Ticker ticker) {
+
+    private static final Logger LOG = System.getLogger(Application.class.getName());
+
+    /**
+     * The routes on the port of the services.
+     *
+     * @throws IllegalArgumentException when versions conflict, or a rate limit names no route
+     */
+    List<Route> routes() {
+        var routes = new ArrayList<>(Versions.merged(services));
+        admission.check(routes);
+        routes.addAll(mount.routes());
+        return routes;
+    }
+
+    /**
+     * Begins to accept requests and calls. The services are not registered yet.
+     *
+     * @param isReady whether the application has started and is not stopping
+     * @throws UncheckedIOException if a port cannot be bound
+     */
+    RunningParts open(
+            List<Route> routes,
+            Protocols protocols,
+            Optional<Tracing> tracing,
+            Subscriptions subscriptions,
+            RandomGenerator random,
+            BooleanSupplier isReady) {
+        var inFlight = new InFlight();
+        var parts = ServerParts.of(settings, ticker, routes, filterSettings(tracing, inFlight));
+        var incoming =
+                new IncomingCalls(
+                        parts.dispatcher(),
+                        announced(),
+                        protocols,
+                        connections.codecs(),
+                        settings,
+                        ticker,
+                        isReady);
+        incoming.open(parts.threads(), connections.broker());
+        var server = connections.shares() ? new NoPort() : listen(parts, inFlight);
+        var carried = incoming.carried(connections.callProtocols());
+        var address = address(server, incoming, carried).withPages(server);
+        return RunningParts.of(
+                settings,
+                server,
+                carried.map(IncomingCalls.Carried::arrivals),
+                new Announcement(settings, connections.registry(), announced(), address, random),
+                subscriptions,
+                parts,
+                services,
+                ticker);
+    }
+
+    private FilterSettings filterSettings(Optional<Tracing> tracing, InFlight inFlight) {
+        var outer = new ArrayList<>(mount.around());
+        live.ifPresent(port -> outer.addFirst(route -> inFlight));
+        var untraced = Set.copyOf(mount.routes());
+        return new FilterSettings(
+                outer,
+                filters,
+                route -> tracing.filter(by -> !untraced.contains(route)),
+                admission,
+                ErrorForms.of(services));
+    }
+
+    /** The services under their registered names. */
+    private List<Routes> announced() {
+        var name = settings.get(ApplicationOptions.SERVICE_NAME);
+        return name.isEmpty() || services.size() != 1
+                ? services
+                : List.of(services.getFirst().named(name));
+    }
+
+    private Listening listen(ServerParts parts, InFlight inFlight) {
+        try {
+            if (live.isPresent()) {
+                return live.get().answer(settings, ticker, parts, inFlight);
+            }
+            var server = new HttpServer(connections.engine(), settings, ticker, parts);
+            server.start(ServerAddress.portMax(settings));
+            var others = new ArrayList<HttpServer>();
+            for (var own : mount.ports().entrySet()) {
+                others.add(listen(own.getKey(), own.getValue(), parts));
+            }
+            return others.isEmpty() ? server : new SeveralPorts(server, others);
+        } catch (IOException taken) {
+            throw new UncheckedIOException(String.valueOf(taken.getMessage()), taken);
+        }
+    }
+
+    /** Opens a management port, which shares memory and threads with the services. */
+    private HttpServer listen(Option<Integer> port, List<Route> routes, ServerParts parts)
+            throws IOException {
+        var around = FilterSettings.of(mount.around(), filters).with(admission);
+        var pages = ServerParts.of(settings, ticker, routes, around).dispatcher();
+        var server =
+                new HttpServer(connections.engine(), settings, ticker, parts.with(pages), port);
+        server.start();
+        var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
+        LOG.log(Level.INFO, "the pages of " + port.key() + " are at " + at);
+        return server;
+    }
+
+    /** The address to register: on the transport if calls arrive there, else that of the server. */
+    private AnnouncedAddress address(
+            Listening server, IncomingCalls incoming, Optional<IncomingCalls.Carried> carried) {
+        var transport = connections.callProtocols().name();
+        if (carried.isPresent()) {
+            var calls = carried.get();
+            return AnnouncedAddress.in(calls.protocol(), transport, calls.arrivals().address());
+        }
+        return AnnouncedAddress.http(
+                transport, advertised(server.address()) + incoming.root(transport));
+    }
+
+    /** Asking the registry for the host joins a cluster, so only programs with services do that. */
+    private String advertised(String listening) {
+        return services.isEmpty()
+                ? listening
+                : AdvertisedAddress.address(settings, listening, connections.registry()::host);
+    }
+}
