@@ -60,8 +60,8 @@ final class InProcessClient implements Client {
         var isRead = false;
         try (var watch = watchdog.watch(ends)) {
             var response = response(request, headers, body);
-            if (watch.hasBarked() || ends.leftNanos(ticker.nanos()) <= 0) {
-                close(response);
+            if (watch.hasInterrupted() || ends.leftNanos(ticker.nanos()) <= 0) {
+                close(response.body());
                 throw ends.passed(request.name() + " of " + label());
             }
             var answer = answer(response, shape, body);
@@ -175,10 +175,6 @@ final class InProcessClient implements Client {
                 InProcessClient.close(sent);
             }
         }
-    }
-
-    private static void close(Response response) {
-        close(response.body());
     }
 
     private static void close(Body body) {

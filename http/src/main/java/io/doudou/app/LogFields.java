@@ -15,27 +15,22 @@ final class LogFields {
 
     private LogFields() {}
 
-    /** Copies the fields from a line's parameters, which may change before it is written. */
+    /**
+     * Copies the fields from a line's parameters, which may change before it is written. Empty
+     * unless all parameters are fields.
+     */
     static Map<String, Object> of(Object @Nullable [] parameters) {
-        if (parameters == null || !(parameters.length > 0 && areAllNamed(parameters))) {
+        if (parameters == null || parameters.length == 0 || !(parameters[0] instanceof Map.Entry)) {
             return Map.of();
         }
         var fields = new LinkedHashMap<String, Object>();
         for (var parameter : parameters) {
-            if (parameter instanceof Map.Entry<?, ?> field) {
-                fields.put(LogText.of(field.getKey()), value(field.getValue()));
+            if (!(parameter instanceof Map.Entry<?, ?> field)) {
+                return Map.of();
             }
+            fields.put(LogText.of(field.getKey()), value(field.getValue()));
         }
         return fields;
-    }
-
-    private static boolean areAllNamed(Object[] parameters) {
-        for (var parameter : parameters) {
-            if (!(parameter instanceof Map.Entry<?, ?>)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Keeps numbers and booleans; converts all other values to strings. */

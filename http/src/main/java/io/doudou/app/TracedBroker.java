@@ -20,18 +20,12 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
 
     @Override
     public void publish(String topic, Message message) {
-        try (var span = tracing.begin(new Tracing.Published(name, topic))) {
-            try {
-                span.call(
-                        () -> {
-                            broker.publish(topic, message);
-                            return topic;
-                        });
-            } catch (RuntimeException | Error failure) {
-                span.failed(failure);
-                throw failure;
-            }
-        }
+        traced(
+                new Tracing.Published(name, topic),
+                () -> {
+                    broker.publish(topic, message);
+                    return topic;
+                });
     }
 
     @Override
@@ -43,13 +37,19 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
     }
 
     private void deliver(Tracing.Delivered work, Receiver receiver) throws Exception {
+        traced(
+                work,
+                () -> {
+                    receiver.receive(work.delivery());
+                    return work;
+                });
+    }
+
+    private <X extends Throwable> void traced(Tracing.Work work, ScopedValue.CallableOp<?, X> step)
+            throws X {
         try (var span = tracing.begin(work)) {
             try {
-                span.call(
-                        () -> {
-                            receiver.receive(work.delivery());
-                            return work;
-                        });
+                span.call(step);
             } catch (Throwable failure) {
                 span.failed(failure);
                 throw failure;

@@ -85,7 +85,7 @@ final class Versions {
                                 + " have different access rules: give one a @Path");
             }
             // Procedure names differ between versions.
-            route.procedure().ifPresent(_ -> all.add(below(route, "")));
+            route.procedure().ifPresent(_ -> all.add(withoutPath(route)));
         }
         var chosen =
                 new Route(
@@ -100,11 +100,11 @@ final class Versions {
         all.add(first.access().map(chosen::allowing).orElse(chosen));
     }
 
-    private static Route below(Route route, String path) {
+    private static Route withoutPath(Route route) {
         return new Route(
                 route.name(),
                 route.method(),
-                path,
+                "",
                 route.consumes(),
                 route.produces(),
                 route.procedure(),

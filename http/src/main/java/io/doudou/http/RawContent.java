@@ -2,6 +2,7 @@ package io.doudou.http;
 
 import io.doudou.fault.Fault;
 import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.MediaParameters;
 
 import java.util.Arrays;
 import java.util.Locale;
@@ -47,9 +48,6 @@ final class RawContent {
 
     /** Without parameters. */
     private static String name(String type) {
-        int semicolon = type.indexOf(';');
-        return (semicolon < 0 ? type : type.substring(0, semicolon))
-                .strip()
-                .toLowerCase(Locale.ROOT);
+        return MediaParameters.without(type).toLowerCase(Locale.ROOT);
     }
 }

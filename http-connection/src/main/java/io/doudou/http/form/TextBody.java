@@ -4,6 +4,7 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Problems;
+import io.doudou.http.text.MediaParameters;
 import io.doudou.http.text.QueryParameters;
 
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,6 @@ public final class TextBody {
     }
 
     private static String bare(String mediaType) {
-        return mediaType.replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
+        return MediaParameters.without(mediaType).toLowerCase(Locale.ROOT);
     }
 }

@@ -8,6 +8,7 @@ import io.doudou.service.Upload;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
@@ -22,14 +23,13 @@ import java.util.Set;
  * A multipart body as the handler's {@code Input} sees it: read as a whole when the first value is
  * asked for, so that it does not matter in which order the parts come. Not thread-safe.
  *
- * <p>It is a stream too, so that it can take the place of the request's body; closing it deletes
- * the files that were made.
+ * <p>It is a stream too, so that it can take the place of the request's body, which a handler may
+ * also read by hand; closing it deletes the files that were made.
  */
-public final class UploadForm extends InputStream {
+public final class UploadForm extends FilterInputStream {
 
     private static final Logger LOG = System.getLogger(UploadForm.class.getName());
 
-    private final InputStream in;
     private final @Nullable String contentType;
     private final UploadLimits limits;
     private final List<Text> texts = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class UploadForm extends InputStream {
     private record File(String name, Spool upload) {}
 
     public UploadForm(InputStream in, @Nullable String contentType, UploadLimits limits) {
-        this.in = in;
+        super(in);
         this.contentType = contentType;
         this.limits = limits;
         this.memoryLeft = limits.memoryBytesMax();
@@ -198,17 +198,6 @@ public final class UploadForm extends InputStream {
             taken -= count;
             memoryLeft += count;
         }
-    }
-
-    /** The body itself, for a handler that reads it by hand. */
-    @Override
-    public int read() throws IOException {
-        return in.read();
-    }
-
-    @Override
-    public int read(byte[] into, int from, int length) throws IOException {
-        return in.read(into, from, length);
     }
 
     /** Deletes all files and gives the memory back. A second call does nothing. */

@@ -64,10 +64,15 @@ public final class BodyCollector {
         }
     }
 
+    /** The 413 for a body above its limit. */
+    public static Fault tooLarge(long bytesMax) {
+        return new Fault(
+                413, "body.too-large", "The body may have at most " + bytesMax + " bytes.");
+    }
+
     private void checkLength(long count) {
         if (count > bytesMax) {
-            throw new Fault(
-                    413, "body.too-large", "The body may have at most " + bytesMax + " bytes.");
+            throw tooLarge(bytesMax);
         }
     }
 

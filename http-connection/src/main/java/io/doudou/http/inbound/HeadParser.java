@@ -1,5 +1,7 @@
 package io.doudou.http.inbound;
 
+import static io.doudou.http.wire.HeaderLines.malformed;
+
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.text.FieldNames;
@@ -168,9 +170,5 @@ public final class HeadParser {
             }
         }
         return -1;
-    }
-
-    private static Fault malformed(String detail) {
-        return new Fault(400, "request.malformed", detail);
     }
 }

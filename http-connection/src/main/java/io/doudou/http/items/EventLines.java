@@ -1,11 +1,11 @@
 package io.doudou.http.items;
 
 import io.doudou.fault.Fault;
+import io.doudou.http.wire.PieceInput;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,53 +14,41 @@ import java.nio.charset.StandardCharsets;
  * Converts server-sent events (HTML Living Standard, 9.2) to lines: the JSON data of each event on
  * one line. Not thread-safe.
  */
-public final class EventLines extends FilterInputStream {
+public final class EventLines extends PieceInput {
 
     private static final int READ_BYTES = 8 << 10;
 
     /** The non-JSON last event with which some services end a stream. */
     private static final String DONE = "[DONE]";
 
+    private final InputStream in;
     private final int eventBytesMax;
     private final byte[] buffer = new byte[READ_BYTES];
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final ByteArrayOutputStream data = new ByteArrayOutputStream();
     private String event = "";
-    private byte[] ready = {};
-    private int at;
+
     private boolean ended;
 
     /**
      * @param eventBytesMax how long the data of one event may be
      */
     public EventLines(InputStream in, int eventBytesMax) {
-        super(in);
+        this.in = in;
         this.eventBytesMax = eventBytesMax;
     }
 
     @Override
-    public int read() throws IOException {
-        var one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        while (at == ready.length) {
-            if (ended) {
-                return -1;
-            }
-            ready = next();
-            at = 0;
-        }
-        int count = Math.min(length, ready.length - at);
-        System.arraycopy(ready, at, into, offset, count);
-        at += count;
-        return count;
+    public void close() throws IOException {
+        in.close();
     }
 
     /** Reads once, and returns a line for each event that is now complete. */
-    private byte[] next() throws IOException {
+    @Override
+    protected byte @Nullable [] next() throws IOException {
+        if (ended) {
+            return null;
+        }
         var lines = new ByteArrayOutputStream();
         int count = in.read(buffer, 0, buffer.length);
         ended = count < 0;

@@ -1,13 +1,22 @@
 package io.doudou.http.items;
 
+import io.doudou.fault.ServiceException;
+import io.doudou.http.wire.PieceInput;
 import io.doudou.stream.Source;
 
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of values as a body of lines. */
-public final class ValueLines extends MessageLines {
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** A body with the JSON of one value per line, each fetched on demand. Read by one thread. */
+public final class ValueLines extends PieceInput {
+
+    private static final String ZERO = "{}";
 
     private final Source<byte[]> values;
+    private boolean ended;
 
     /** Creates a body that closes {@code values} when it is closed. */
     public ValueLines(Source<byte[]> values) {
@@ -15,12 +24,31 @@ public final class ValueLines extends MessageLines {
     }
 
     @Override
-    protected byte @Nullable [] message() {
-        return values.next();
+    public void close() {
+        values.close();
     }
 
     @Override
-    public void close() {
-        values.close();
+    protected byte @Nullable [] next() throws IOException {
+        try {
+            byte @Nullable [] message = ended ? null : values.next();
+            ended = message == null;
+            return message == null ? null : line(message);
+        } catch (ServiceException failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    /** Line breaks in JSON are only whitespace. An empty message has default values. */
+    private static byte[] line(byte[] message) {
+        if (message.length == 0) {
+            return (ZERO + "\n").getBytes(StandardCharsets.US_ASCII);
+        }
+        var line = Arrays.copyOf(message, message.length + 1);
+        for (int i = 0; i < message.length; i++) {
+            line[i] = line[i] == '\n' || line[i] == '\r' ? (byte) ' ' : line[i];
+        }
+        line[message.length] = '\n';
+        return line;
     }
 }

@@ -255,8 +255,7 @@ final class ConnectAttempt {
 
         @Override
         protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
-            fail(cause);
-            context.close();
+            exceptionCaught(context, cause);
         }
 
         @Override

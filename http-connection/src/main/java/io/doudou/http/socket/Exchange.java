@@ -200,7 +200,7 @@ final class Exchange implements Liveness.Reading {
                     shape == NodeResponse.Shape.ITEMS
                             ? ResponseStream.Wait.READER
                             : ResponseStream.Wait.CALL;
-            stream = new ResponseStream(connection, home, limit, wait, ticker, this::leftUnread);
+            stream = new ResponseStream(connection, home, limit, wait, ticker, this::abandon);
             finish(new NodeResponse.Flow(stream));
             node.liveness().began(this);
         } else {
@@ -426,11 +426,6 @@ final class Exchange implements Liveness.Reading {
             done = true;
             caller.wake();
         }
-    }
-
-    /** The reader of the stream closed it before its end. */
-    private void leftUnread() {
-        abandon();
     }
 
     /** Returns the connection to the pool, which closes it unless it is reusable. */

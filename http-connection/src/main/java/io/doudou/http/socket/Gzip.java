@@ -15,14 +15,11 @@ final class Gzip {
     static NodeResponse decompressed(NodeResponse response, ClientLimits limits) {
         var coding = response.header("Content-Encoding").orElse("identity");
         return switch (response.content()) {
-            case NodeResponse.Cut cut -> response;
-            case NodeResponse.Refused refused -> response;
             case NodeResponse.Whole whole when isGzip(coding) ->
                     response.with(decompressed(response, whole.bytes(), limits));
             case NodeResponse.Flow flow when isGzip(coding) ->
                     response.with(decompressed(response, flow));
-            case NodeResponse.Whole whole -> response;
-            case NodeResponse.Flow flow -> response;
+            case NodeResponse.Content _ -> response;
         };
     }
 

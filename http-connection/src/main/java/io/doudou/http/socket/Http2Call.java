@@ -1,5 +1,7 @@
 package io.doudou.http.socket;
 
+import static io.doudou.http.socket.ResponseDecoder.malformed;
+
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.loop.Http2Causes;
@@ -192,10 +194,6 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
             throw malformed("Its status is \"" + text + "\".");
         }
         return Integer.parseInt(text);
-    }
-
-    private static Fault malformed(String detail) {
-        return new Fault(502, "answer.malformed", detail);
     }
 
     private void data(Http2DataFrame frame) {

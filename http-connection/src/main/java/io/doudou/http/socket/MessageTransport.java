@@ -21,7 +21,8 @@ public final class MessageTransport implements NodeTransport {
     private final Transport transport;
     private final String address;
     private final Ticker ticker;
-    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+    // The threads that wait for the node; a transport gives up when they are interrupted.
+    private final Set<Watchdog.Watch> waiters = ConcurrentHashMap.newKeySet();
     private volatile Sighting.Status status = Sighting.Status.ALIVE;
 
     public MessageTransport(String service, Transport transport, String address, Ticker ticker) {
@@ -46,15 +47,16 @@ public final class MessageTransport implements NodeTransport {
     }
 
     private <T> T within(TimeLimit limit, String what, Function<Duration, T> attempt) {
-        var waiter = new Waiter(Thread.currentThread());
+        var waiter = new Watchdog.Watch(Thread.currentThread());
         waiters.add(waiter);
         if (status == Sighting.Status.DEAD) {
-            waiter.giveUp();
+            waiter.interrupt();
         }
         try {
             return attempt.apply(Duration.ofNanos(Math.max(1, limit.leftNanos(ticker.nanos()))));
         } catch (Cancelled interrupted) {
-            throw waiter.end()
+            waiter.close();
+            throw waiter.hasInterrupted()
                     ? new Unknown(what + ": the registry says that the node is dead", interrupted)
                     : interrupted;
         } catch (Unreachable refused) {
@@ -65,36 +67,7 @@ public final class MessageTransport implements NodeTransport {
                     : new Unknown(what + ": " + unanswered.getMessage(), unanswered);
         } finally {
             waiters.remove(waiter);
-            waiter.end();
-        }
-    }
-
-    /** A thread that waits for the node; a transport gives up when it is interrupted. */
-    private static final class Waiter {
-        private final Thread thread;
-
-        // Guarded by this.
-        private boolean ended;
-        private boolean givenUp;
-
-        Waiter(Thread thread) {
-            this.thread = thread;
-        }
-
-        synchronized void giveUp() {
-            if (!ended) {
-                givenUp = true;
-                thread.interrupt();
-            }
-        }
-
-        /** Clears the interrupt; returns whether there was one. */
-        synchronized boolean end() {
-            if (givenUp && !ended) {
-                Thread.interrupted();
-            }
-            ended = true;
-            return givenUp;
+            waiter.close();
         }
     }
 
@@ -107,7 +80,7 @@ public final class MessageTransport implements NodeTransport {
     public void registered(Sighting.Status now) {
         status = now;
         if (now == Sighting.Status.DEAD) {
-            waiters.forEach(Waiter::giveUp);
+            waiters.forEach(Watchdog.Watch::interrupt);
         }
     }
 

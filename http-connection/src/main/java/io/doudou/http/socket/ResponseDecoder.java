@@ -212,7 +212,7 @@ final class ResponseDecoder {
         return malformed("Its headers are larger than " + HEADER_BYTES_MAX + " bytes.");
     }
 
-    private static Fault malformed(String detail) {
+    static Fault malformed(String detail) {
         return new Fault(502, "answer.malformed", detail);
     }
 }

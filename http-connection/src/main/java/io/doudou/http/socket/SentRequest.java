@@ -50,10 +50,7 @@ final class SentRequest {
         if (proxy != null && node.address().isAskedOfProxy() && !proxy.authorization().isEmpty()) {
             all.set("Proxy-Authorization", proxy.authorization());
         }
-        for (int i = 0; i < all.count(); i++) {
-            FieldText.checkName(all.name(i));
-            FieldText.checkValue(all.name(i), all.value(i));
-        }
+        FieldText.check(all);
         return all;
     }
 

@@ -29,7 +29,7 @@ public final class Watchdog implements AutoCloseable {
         var watch = new Watch(Thread.currentThread());
         watch.alarm =
                 executor.schedule(
-                        watch::bark, limit.leftNanos(ticker.nanos()), TimeUnit.NANOSECONDS);
+                        watch::interrupt, limit.leftNanos(ticker.nanos()), TimeUnit.NANOSECONDS);
         return watch;
     }
 
@@ -39,29 +39,29 @@ public final class Watchdog implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** The watch over one thread, closed by that thread. */
+    /** Lets other threads interrupt one thread, until that thread closes the watch. */
     public static final class Watch implements AutoCloseable {
         private final Thread thread;
         private Future<?> alarm = CompletableFuture.completedFuture(null);
 
         // Guarded by this, so that no interrupt comes after the close.
-        private boolean barked;
+        private boolean interrupted;
         private boolean closed;
 
-        private Watch(Thread thread) {
+        Watch(Thread thread) {
             this.thread = thread;
         }
 
-        private synchronized void bark() {
+        synchronized void interrupt() {
             if (!closed) {
-                barked = true;
+                interrupted = true;
                 thread.interrupt();
             }
         }
 
-        /** Whether the thread was interrupted because its time limit had passed. */
-        public synchronized boolean hasBarked() {
-            return barked;
+        /** Whether this watch has interrupted the thread. */
+        public synchronized boolean hasInterrupted() {
+            return interrupted;
         }
 
         /** Ends the watch, and clears an interrupt that the thread has not noticed. */
@@ -69,7 +69,7 @@ public final class Watchdog implements AutoCloseable {
         public void close() {
             alarm.cancel(false);
             synchronized (this) {
-                if (barked && !closed) {
+                if (interrupted && !closed) {
                     Thread.interrupted();
                 }
                 closed = true;

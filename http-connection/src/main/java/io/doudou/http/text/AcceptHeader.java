@@ -10,7 +10,7 @@ public final class AcceptHeader {
         var specific = -1;
         var accepted = false;
         for (var member : accept.split(",")) {
-            var match = match(name(member), type);
+            var match = match(MediaParameters.without(member), type);
             if (match > specific) {
                 specific = match;
                 accepted = weight(member) > 0;
@@ -23,7 +23,7 @@ public final class AcceptHeader {
     public static double weightOf(String accept, String coding) {
         var any = 0.0;
         for (var member : accept.split(",")) {
-            var name = name(member);
+            var name = MediaParameters.without(member);
             if (name.equalsIgnoreCase(coding)) {
                 return weight(member);
             }
@@ -43,11 +43,6 @@ public final class AcceptHeader {
             return 1;
         }
         return range.equals("*/*") || range.equals("*") ? 0 : -1;
-    }
-
-    private static String name(String member) {
-        var semicolon = member.indexOf(';');
-        return (semicolon < 0 ? member : member.substring(0, semicolon)).strip();
     }
 
     private static double weight(String member) {

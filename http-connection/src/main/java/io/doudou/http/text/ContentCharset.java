@@ -3,14 +3,9 @@ package io.doudou.http.text;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the parameter {@code charset} of a {@code Content-Type} header. */
 public final class ContentCharset {
-
-    private static final Pattern CHARSET =
-            Pattern.compile(";\\s*charset\\s*=\\s*\"?([^\\s;\"]+)", Pattern.CASE_INSENSITIVE);
 
     private ContentCharset() {}
 
@@ -19,9 +14,8 @@ public final class ContentCharset {
         // Most responses have no parameter.
         return contentType
                 .filter(type -> type.indexOf(';') > 0)
-                .map(CHARSET::matcher)
-                .filter(Matcher::find)
-                .map(found -> named(found.group(1)))
+                .map(type -> MediaParameters.of(type).get("charset"))
+                .map(ContentCharset::named)
                 .orElse(StandardCharsets.UTF_8);
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.http.text;
 
+import io.doudou.call.HeaderList;
+
 /** Validates header names and values (RFC 9110, 5.1, 5.5 and 5.6.2). */
 public final class FieldText {
 
@@ -34,6 +36,14 @@ public final class FieldText {
     /** A visible character, a blank, a tab, or a byte above ASCII. */
     public static boolean isValue(int c) {
         return (c >= ' ' && c != 0x7f && c <= 0xff) || c == '\t';
+    }
+
+    /** Throws an {@link IllegalArgumentException} for a header that cannot be sent. */
+    public static void check(HeaderList headers) {
+        for (int i = 0; i < headers.count(); i++) {
+            checkName(headers.name(i));
+            checkValue(headers.name(i), headers.value(i));
+        }
     }
 
     public static void checkName(String name) {

@@ -26,6 +26,12 @@ public final class MediaParameters {
         return new MediaParameters(text).read();
     }
 
+    /** The text in front of the parameters, such as the media type. */
+    public static String without(String text) {
+        var semicolon = text.indexOf(';');
+        return (semicolon < 0 ? text : text.substring(0, semicolon)).strip();
+    }
+
     private Map<String, String> read() {
         var found = new HashMap<String, String>();
         at = text.indexOf(';');

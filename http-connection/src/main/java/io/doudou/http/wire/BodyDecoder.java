@@ -1,5 +1,7 @@
 package io.doudou.http.wire;
 
+import static io.doudou.http.wire.HeaderLines.malformed;
+
 import io.doudou.fault.Fault;
 import io.netty.buffer.ByteBuf;
 
@@ -159,9 +161,5 @@ public final class BodyDecoder {
             case TRAILER_LINE -> new Fault(431, "header.too-large", "The trailers are too large.");
             case COUNTED, CHUNK, CHUNK_END, ENDED -> malformed("A chunk exceeds its stated size.");
         };
-    }
-
-    private static Fault malformed(String detail) {
-        return new Fault(400, "request.malformed", detail);
     }
 }

@@ -175,7 +175,8 @@ public final class HeaderLines {
         }
     }
 
-    private static Fault malformed(String detail) {
+    /** The 400 for a message that breaks the syntax of HTTP. */
+    public static Fault malformed(String detail) {
         return new Fault(400, "request.malformed", detail);
     }
 }

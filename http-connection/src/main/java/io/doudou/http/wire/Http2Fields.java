@@ -1,5 +1,7 @@
 package io.doudou.http.wire;
 
+import static io.doudou.http.wire.HeaderLines.malformed;
+
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.text.FieldText;
@@ -56,9 +58,5 @@ public final class Http2Fields {
             }
         }
         return value;
-    }
-
-    private static Fault malformed(String detail) {
-        return new Fault(400, "request.malformed", detail);
     }
 }

@@ -1,5 +1,9 @@
 package io.doudou.http.wire;
 
+import static io.doudou.http.text.FieldNames.REQUEST_ID;
+import static io.doudou.http.text.FieldNames.TRACE_PARENT;
+import static io.doudou.http.text.FieldNames.TRACE_STATE;
+
 import io.doudou.call.CallScope;
 import io.doudou.call.HeaderList;
 import io.doudou.http.text.Percent;
@@ -19,9 +23,6 @@ import java.util.OptionalLong;
  */
 public final class ScopeHeaders {
 
-    static final String REQUEST_ID = "X-Request-ID";
-    static final String TRACE_PARENT = "traceparent";
-    static final String TRACE_STATE = "tracestate";
     public static final String BAGGAGE = "baggage";
     public static final String TIMEOUT = "X-Request-Timeout";
 
@@ -118,13 +119,8 @@ public final class ScopeHeaders {
         metadata.forEach(
                 (name, value) -> {
                     text.append(text.isEmpty() ? "" : ",");
-                    appendMember(text, name, value);
+                    text.append(Percent.encode(name)).append('=').append(Percent.encode(value));
                 });
         return text.toString();
-    }
-
-    /** Appends one member of a baggage. */
-    public static void appendMember(StringBuilder baggage, String name, String value) {
-        baggage.append(Percent.encode(name)).append('=').append(Percent.encode(value));
     }
 }

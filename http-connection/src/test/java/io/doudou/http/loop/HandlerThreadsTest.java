@@ -2,12 +2,11 @@ package io.doudou.http.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -22,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 class HandlerThreadsTest {
 
-    private final HandTicker ticker = new HandTicker();
+    private final ManualTicker ticker = new ManualTicker();
     private final HandLoop loop = new HandLoop();
     private final HandlerThreads threads = new HandlerThreads(HandlerThreads.Mode.LOOP, ticker);
     private final RoutePace pace = threads.pace("GetUser");
@@ -206,9 +205,9 @@ class HandlerThreadsTest {
 
     @Test
     void aRouteThatHoldsItsLoopForTooLongLeavesItForAWhile() throws Exception {
-        threads.run(pace, loop, () -> ticker.forward(RoutePace.DEBT_MAX.plusMillis(1)), () -> {});
+        threads.run(pace, loop, () -> ticker.advance(RoutePace.DEBT_MAX.plusMillis(1)), () -> {});
         assertThat(isCarriedByLoop()).isFalse();
-        ticker.forward(RoutePace.FIRST_AWAY);
+        ticker.advance(RoutePace.FIRST_AWAY);
         assertThat(isCarriedByLoop()).isTrue();
     }
 
@@ -226,7 +225,7 @@ class HandlerThreadsTest {
     void timeSpentWaitingIsNotHeldAgainstARoute() {
         var answer = new CountDownLatch(1);
         threads.run(pace, loop, () -> await(answer), () -> {});
-        ticker.forward(RoutePace.DEBT_MAX.multipliedBy(2));
+        ticker.advance(RoutePace.DEBT_MAX.multipliedBy(2));
         answer.countDown();
         assertThat(pace.isAway()).isFalse();
     }
@@ -300,7 +299,7 @@ class HandlerThreadsTest {
 
     private void forwardWhileAlive(Thread thread) {
         while (thread.isAlive()) {
-            ticker.forward(LoopWatch.PAUSE);
+            ticker.advance(LoopWatch.PAUSE);
             Thread.onSpinWait();
         }
     }
@@ -355,34 +354,6 @@ class HandlerThreadsTest {
 
         void close() {
             closed = true;
-        }
-    }
-
-    /** A clock that the test moves by hand; sleeping threads wait for that. */
-    private static final class HandTicker implements Ticker {
-        private long nanos;
-
-        synchronized void forward(Duration duration) {
-            nanos += duration.toNanos();
-            notifyAll();
-        }
-
-        @Override
-        public synchronized long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plusNanos(nanos());
-        }
-
-        @Override
-        public synchronized void sleep(Duration duration) throws InterruptedException {
-            var end = nanos + duration.toNanos();
-            while (nanos < end) {
-                wait();
-            }
         }
     }
 }

@@ -88,14 +88,7 @@ class BreakerTest {
     }
 
     private static boolean inRequest(String id, BooleanSupplier question) {
-        var none = CallScope.NONE;
-        return new CallScope(
-                        id,
-                        none.deadlineNanos(),
-                        none.traceParent(),
-                        none.traceState(),
-                        none.metadata())
-                .call(question::getAsBoolean);
+        return CallScope.named(id).call(question::getAsBoolean);
     }
 
     @Test

@@ -87,10 +87,7 @@ final class AttemptedCall implements NodeCall {
     @Override
     public HeaderList headers() {
         var headers = request.headers().copy();
-        for (int i = 0; i < headers.count(); i++) {
-            FieldText.checkName(headers.name(i));
-            FieldText.checkValue(headers.name(i), headers.value(i));
-        }
+        FieldText.check(headers);
         return headers;
     }
 

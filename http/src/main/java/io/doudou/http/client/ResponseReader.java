@@ -27,6 +27,7 @@ import io.doudou.stream.Source;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -182,9 +183,7 @@ final class ResponseReader {
     private static InputStream stream(NodeResponse response) {
         return switch (response.content()) {
             case NodeResponse.Flow flow -> flow.stream();
-            case NodeResponse.Whole whole -> new java.io.ByteArrayInputStream(whole.bytes());
-            case NodeResponse.Cut cut -> throw cut.failure();
-            case NodeResponse.Refused refused -> throw refused.fault();
+            case NodeResponse.Content _ -> new ByteArrayInputStream(bytes(response));
         };
     }
 

@@ -83,12 +83,7 @@ public final class Dispatcher {
     }
 
     private void add(Route route) {
-        var endpoint =
-                new Endpoint(
-                        route,
-                        filters.around(route),
-                        threads.pace(route.name()),
-                        Endpoint.intake(route));
+        var endpoint = beside(route);
         if (!route.path().isEmpty()) {
             table.add(root + route.path(), endpoint);
         }
@@ -101,7 +96,7 @@ public final class Dispatcher {
         }
     }
 
-    /** An endpoint without a path, within the filters of all routes. */
+    /** Creates an endpoint within the filters of all routes, without adding it to the table. */
     public Endpoint beside(Route route) {
         return new Endpoint(
                 route, filters.around(route), threads.pace(route.name()), Endpoint.intake(route));

@@ -53,14 +53,13 @@ public final class Negotiation {
         if (sent.equals(wanted.text())) {
             return true;
         }
-        var semicolon = sent.indexOf(';');
-        var type = (semicolon < 0 ? sent : sent.substring(0, semicolon)).strip();
+        var type = MediaParameters.without(sent);
         var same =
                 type.equalsIgnoreCase(wanted.text())
                         || isAny(wanted)
                         || (wanted == MediaType.JSON && isJson(type))
                         || (wanted == MediaType.FORM && isMultipart(type));
-        return same && (semicolon < 0 || isUtf8(sent.substring(semicolon)));
+        return same && (sent.indexOf(';') < 0 || isUtf8(sent));
     }
 
     /** {@code application/merge-patch+json} and the like are JSON too (RFC 6839, 3.1). */
@@ -73,8 +72,8 @@ public final class Negotiation {
         return type.regionMatches(true, 0, wanted, 0, wanted.length());
     }
 
-    private static boolean isUtf8(String parameters) {
-        var charset = MediaParameters.of(parameters).get("charset");
+    private static boolean isUtf8(String type) {
+        var charset = MediaParameters.of(type).get("charset");
         return charset == null || charset.equalsIgnoreCase("utf-8");
     }
 

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Finds the endpoint for a verb and path: one hash look-up for a fixed path, a walk along the
@@ -126,13 +126,12 @@ public final class RouteTable {
 
         /** For the {@code Allow} header. {@code HEAD} goes with {@code GET}. */
         String allow() {
-            var verbs = new TreeMap<String, Boolean>();
-            plain.keySet().forEach(verb -> verbs.put(verb, true));
+            var verbs = new TreeSet<>(plain.keySet());
             if (plain.containsKey("GET")) {
-                verbs.put("HEAD", true);
+                verbs.add("HEAD");
             }
-            verbs.put("OPTIONS", true);
-            return String.join(", ", verbs.keySet());
+            verbs.add("OPTIONS");
+            return String.join(", ", verbs);
         }
 
         private void put(String path, Endpoint endpoint, List<String> variables) {

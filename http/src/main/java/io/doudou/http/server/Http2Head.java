@@ -1,5 +1,7 @@
 package io.doudou.http.server;
 
+import static io.doudou.http.wire.HeaderLines.malformed;
+
 import io.doudou.fault.Fault;
 import io.doudou.http.FieldList;
 import io.doudou.http.Response;
@@ -115,9 +117,5 @@ final class Http2Head {
 
     private static String text(@Nullable CharSequence text) {
         return text == null ? "" : text.toString();
-    }
-
-    private static Fault malformed(String detail) {
-        return new Fault(400, "request.malformed", detail);
     }
 }

@@ -298,8 +298,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     @Override
     public void sendHead(Response response, long bytes) {
         if (exchange != null) {
-            var headers = Http2Head.of(response, bytes, clock());
-            write(new DefaultHttp2HeadersFrame(headers, exchange.isHead()));
+            write(new DefaultHttp2HeadersFrame(head(response, bytes), exchange.isHead()));
         }
     }
 

@@ -5,11 +5,12 @@ import io.doudou.http.Body;
 import io.doudou.http.Response;
 import io.doudou.http.inbound.BodyCollector;
 import io.doudou.http.inbound.BodyPipe;
-import io.doudou.http.inbound.OptionalSize;
 import io.doudou.http.memory.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.OptionalLong;
 
 /**
  * The body of one request as it arrives. It is discarded at first, and can then be collected in
@@ -49,7 +50,8 @@ final class RequestBody {
      */
     Body.Stream stream(long bytesMax, boolean isLines, MemoryBudget budget, Runnable resume) {
         pipe = new BodyPipe(bytesMax, isLines, budget, resume);
-        return new Body.Stream(OptionalSize.of(announced), pipe);
+        var size = announced < 0 ? OptionalLong.empty() : OptionalLong.of(announced);
+        return new Body.Stream(size, pipe);
     }
 
     /**
@@ -64,16 +66,11 @@ final class RequestBody {
             if (collector != null && wanted) {
                 collector.add(in, count);
             } else if (pipe != null && !pipe.add(in, count)) {
-                pipe.fail(tooLarge(pipe.bytesMax()));
+                pipe.fail(BodyCollector.tooLarge(pipe.bytesMax()));
             }
         } finally {
             in.readerIndex(end);
         }
-    }
-
-    static Fault tooLarge(long bytesMax) {
-        return new Fault(
-                413, "body.too-large", "The body may have at most " + bytesMax + " bytes.");
     }
 
     /** Called when the body is complete. */

@@ -10,6 +10,7 @@ import io.doudou.http.dispatch.Negotiation;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.dispatch.RouteTable;
 import io.doudou.http.dispatch.Target;
+import io.doudou.http.inbound.BodyCollector;
 import io.doudou.http.inbound.RequestHead;
 import io.doudou.http.loop.HandlerEnd;
 import io.doudou.http.loop.RunningHandler;
@@ -306,7 +307,7 @@ final class ServerExchange {
             }
             case STREAMED -> {
                 if (head.bodyBytes() > parts.limits().uploadBytesMax()) {
-                    throw RequestBody.tooLarge(parts.limits().uploadBytesMax());
+                    throw BodyCollector.tooLarge(parts.limits().uploadBytesMax());
                 }
                 if (head.hasBody()) {
                     stream(parts.limits().uploadBytesMax(), false);

@@ -86,7 +86,9 @@ final class ServerLoop {
         this.membersMax = membersMax;
         this.clock = new LoopClock(ticker, this::remind);
         this.encoder = new Http1Encoder(clock);
-        this.roundNanos = round(shortest).toNanos();
+        // Not Duration.dividedBy: it loads BigDecimal, which costs a start some milliseconds.
+        var nanos = shortest.toNanos() / ROUNDS_PER_LIMIT;
+        this.roundNanos = Math.clamp(nanos, ROUND_MIN.toNanos(), ROUND_MAX.toNanos());
         this.nextCheckNanos = clock.nanos() + roundNanos;
         this.rounds =
                 loop.scheduleAtFixedRate(this::sweep, roundNanos, roundNanos, TimeUnit.NANOSECONDS);
@@ -222,14 +224,5 @@ final class ServerLoop {
             var delay = Math.max(0, nanos - clock.nanos()) + REMINDER_DELAY_NANOS;
             loop.schedule(this::sweep, delay, TimeUnit.NANOSECONDS);
         }
-    }
-
-    private static Duration round(Duration limit) {
-        // Not Duration.dividedBy: it loads BigDecimal, which costs a start some milliseconds.
-        var round = Duration.ofNanos(limit.toNanos() / ROUNDS_PER_LIMIT);
-        if (round.compareTo(ROUND_MIN) < 0) {
-            return ROUND_MIN;
-        }
-        return round.compareTo(ROUND_MAX) > 0 ? ROUND_MAX : round;
     }
 }
