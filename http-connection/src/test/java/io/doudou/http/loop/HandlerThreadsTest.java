@@ -23,9 +23,20 @@ class HandlerThreadsTest {
 
     private final ManualTicker ticker = new ManualTicker();
     private final HandLoop loop = new HandLoop();
-    private final HandlerThreads threads = new HandlerThreads(HandlerThreads.Mode.LOOP, ticker);
+    private final HandlerThreads threads = threads(HandlerThreads.Mode.LOOP);
     private final RoutePace pace = threads.pace("GetUser");
     private final List<String> events = new ArrayList<>();
+
+    /**
+     * Has a watch whose clock stands still. On a busy machine, that of the JVM would queue its own
+     * tasks on the loop, and give platform threads to handlers.
+     */
+    private HandlerThreads threads(HandlerThreads.Mode mode) {
+        var idle =
+                new SchedulerWatch(
+                        new ManualTicker(), VirtualScheduler.Unmanaged::new, new ThreadSupply());
+        return new HandlerThreads(mode, ticker, idle);
+    }
 
     @Test
     void aHandlerThatDoesNotWaitIsDoneAtOnceOnAVirtualThread() {
@@ -232,7 +243,7 @@ class HandlerThreadsTest {
 
     @Test
     void inVirtualModeTheEndCallbackRunsOnTheLoop() throws Exception {
-        var pooled = new HandlerThreads(HandlerThreads.Mode.VIRTUAL, ticker);
+        var pooled = threads(HandlerThreads.Mode.VIRTUAL);
         pooled.run(
                 pace,
                 loop,
@@ -245,7 +256,7 @@ class HandlerThreadsTest {
 
     @Test
     void handlersWithoutTheLoopStartTogetherWhenTheLoopHasReadAllRequests() throws Exception {
-        var pooled = new HandlerThreads(HandlerThreads.Mode.VIRTUAL, ticker);
+        var pooled = threads(HandlerThreads.Mode.VIRTUAL);
         var first = pooled.run(pace, loop, () -> {}, () -> events.add("first"));
         var second = pooled.run(pace, loop, () -> {}, () -> events.add("second"));
         assertThat(List.of(first, second)).allMatch(thread -> !thread.isAlive());
@@ -257,7 +268,7 @@ class HandlerThreadsTest {
 
     @Test
     void aHandlerWithoutTheLoopStillRunsWhenTheLoopIsClosed() throws Exception {
-        var pooled = new HandlerThreads(HandlerThreads.Mode.VIRTUAL, ticker);
+        var pooled = threads(HandlerThreads.Mode.VIRTUAL);
         loop.close();
         var done = new CountDownLatch(1);
         pooled.run(pace, loop, done::countDown, () -> events.add("after"));

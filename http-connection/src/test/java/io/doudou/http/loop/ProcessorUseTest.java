@@ -1,5 +1,7 @@
 package io.doudou.http.loop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +36,6 @@ class ProcessorUseTest {
     }
 
     private void block() {
-        begun.countDown();
         while (!isOver) {
             LockSupport.park();
         }
@@ -53,7 +54,7 @@ class ProcessorUseTest {
     @Test
     void aThreadThatGetsNoProcessorIsNotNamed() throws Exception {
         var handler = Thread.ofPlatform().start(this::block);
-        begun.await();
+        eventually(() -> handler.getState() == Thread.State.WAITING);
         for (int i = 0; i < ProcessorUse.BLOCKED_ASKS; i++) {
             assertThat(isReal(handler)).isFalse();
         }
@@ -66,10 +67,7 @@ class ProcessorUseTest {
     @Test
     void aVirtualThreadThatWaitsForAPlatformThreadIsNotNamed() throws Exception {
         var handler = Thread.startVirtualThread(this::block);
-        begun.await();
-        while (handler.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> handler.getState() == Thread.State.WAITING);
         for (int i = 0; i < 2 * ProcessorUse.BLOCKED_ASKS; i++) {
             assertThat(isReal(handler)).isFalse();
         }
