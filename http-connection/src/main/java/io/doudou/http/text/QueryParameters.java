@@ -51,8 +51,8 @@ public final class QueryParameters {
         if (found.size() == 2 * PAIRS_MAX) {
             throw new Fault(400, "form.too-large", "There are too many parameters.");
         }
-        var equals = text.indexOf('=', from);
-        equals = equals < 0 || equals > end ? end : equals;
+        var equals = text.indexOf('=', from, end);
+        equals = equals < 0 ? end : equals;
         found.add(Percent.decodeForm(text.substring(from, equals)));
         found.add(equals == end ? "" : Percent.decodeForm(text.substring(equals + 1, end)));
     }
