@@ -12,8 +12,9 @@ public final class ContentDisposition {
 
     private static final Pattern EXTENDED =
             Pattern.compile("(?i)filename\\*\\s*=\\s*UTF-8'[^']*'([^;\\s]+)");
+    // Possessive, because backtracking takes stack for each character.
     private static final Pattern QUOTED =
-            Pattern.compile("(?i)filename\\s*=\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
+            Pattern.compile("(?i)filename\\s*=\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"");
     private static final Pattern BARE = Pattern.compile("(?i)filename\\s*=\\s*([^\";\\s]+)");
 
     private ContentDisposition() {}

@@ -24,8 +24,11 @@ import java.util.regex.Pattern;
  */
 public record ProxyHeaders(AddressRanges trusted) implements Filter {
 
-    /** Allows no two slashes at the beginning, which would name another host. */
-    private static final Pattern PATH = Pattern.compile("(/[\\w.~%-]+)*/?");
+    /**
+     * Allows no two slashes at the beginning, which would name another host. Possessive, because
+     * backtracking takes stack for each segment.
+     */
+    private static final Pattern PATH = Pattern.compile("(?:/[\\w.~%-]+)*+/?");
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
