@@ -141,14 +141,14 @@ public final class HttpOptions {
      * it for long queries; each connection may then buffer that much.
      */
     public static final Option<Long> URI_BYTES_MAX =
-            bytes("GDD_HTTP_URI_BYTES_MAX", 8 * KIB, 64, MIB);
+            Option.bytes("GDD_HTTP_URI_BYTES_MAX", 8 * KIB).within(64L, MIB);
 
     /**
      * The maximum total size of a request's headers; larger ones get a 431. Raise it for large
      * cookies or tokens; each connection may then buffer that much.
      */
     public static final Option<Long> HEADER_BYTES_MAX =
-            bytes("GDD_HTTP_HEADER_BYTES_MAX", 16 * KIB, 256, MIB);
+            Option.bytes("GDD_HTTP_HEADER_BYTES_MAX", 16 * KIB).within(256L, MIB);
 
     /**
      * The maximum number of headers in a request; more get a 431. Raise it if proxies add many;
@@ -162,18 +162,15 @@ public final class HttpOptions {
      * A higher limit lets each request use that much memory, so send large data as uploads.
      */
     public static final Option<Long> BODY_BYTES_MAX =
-            bytes("GDD_HTTP_BODY_BYTES_MAX", 10 * MIB, 0, GIB);
+            Option.bytes("GDD_HTTP_BODY_BYTES_MAX", 10 * MIB).within(0L, GIB);
 
     /**
      * The total size of all request bodies in memory; further requests get a 503. By default, a
      * quarter of the JVM's maximum memory.
      */
     public static final Option<Long> BODIES_BYTES_MAX =
-            bytes(
-                    "GDD_HTTP_BODIES_BYTES_MAX",
-                    Runtime.getRuntime().maxMemory() / 4,
-                    MIB,
-                    Long.MAX_VALUE);
+            Option.bytes("GDD_HTTP_BODIES_BYTES_MAX", Runtime.getRuntime().maxMemory() / 4)
+                    .atLeast(MIB);
 
     /**
      * The total memory for all clients: request bodies, unsent responses, connections and streams.
@@ -189,14 +186,14 @@ public final class HttpOptions {
      * upload may use that much space in {@code GDD_HTTP_UPLOAD_FOLDER}.
      */
     public static final Option<Long> UPLOAD_BYTES_MAX =
-            bytes("GDD_HTTP_UPLOAD_BYTES_MAX", 2 * GIB, 0, Long.MAX_VALUE);
+            Option.bytes("GDD_HTTP_UPLOAD_BYTES_MAX", 2 * GIB).atLeast(0L);
 
     /**
      * How much of one upload is kept in memory. Text parts must fit; files that do not fit go to
      * temporary files. More saves disk writes, and costs memory for each upload.
      */
     public static final Option<Long> UPLOAD_MEMORY_BYTES_MAX =
-            bytes("GDD_HTTP_UPLOAD_MEMORY_BYTES_MAX", MIB, 0, GIB);
+            Option.bytes("GDD_HTTP_UPLOAD_MEMORY_BYTES_MAX", MIB).within(0L, GIB);
 
     /**
      * The maximum number of parts in one upload; more get a 413. Raise it for uploads of many
@@ -225,7 +222,7 @@ public final class HttpOptions {
      * bandwidth.
      */
     public static final Option<Long> COMPRESSION_BYTES_MIN =
-            bytes("GDD_HTTP_COMPRESSION_BYTES_MIN", KIB, 0, GIB);
+            Option.bytes("GDD_HTTP_COMPRESSION_BYTES_MIN", KIB).within(0L, GIB);
 
     /**
      * Proxies whose {@code X-Forwarded-For}, {@code X-Forwarded-Proto}, {@code X-Forwarded-Host}
@@ -319,10 +316,5 @@ public final class HttpOptions {
     private static Option<Duration> limit(String key, long seconds) {
         return Option.duration(key, Duration.ofSeconds(seconds))
                 .where(Duration::isPositive, "a duration above zero such as 300ms, 15s or 1m30s");
-    }
-
-    private static Option<Long> bytes(String key, long fallback, long min, long max) {
-        return Option.bytes(key, fallback)
-                .where(n -> n >= min && n <= max, "a size of at least " + min + " bytes");
     }
 }
