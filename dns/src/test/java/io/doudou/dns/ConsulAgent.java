@@ -3,7 +3,7 @@ package io.doudou.dns;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ServerProcess;
 
 import java.io.IOException;
 import java.net.URI;
@@ -11,62 +11,50 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** A real Consul agent that answers DNS queries, on free ports. */
-record ConsulAgent(Process process, int port, int dnsPort) implements AutoCloseable {
+final class ConsulAgent implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = RequiredTool.go("consul");
-    private static final int ATTEMPTS_MAX = 3000;
-    private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** Starts an agent that keeps its data in a folder, and waits until it is the leader. */
-    static ConsulAgent start(Path folder) throws IOException, InterruptedException {
-        var port = FreePort.find();
-        var dnsPort = FreePort.find();
-        var process =
-                new ProcessBuilder(
-                                PROGRAM.require().toString(),
-                                "agent",
-                                "-server",
-                                "-bootstrap-expect=1",
-                                "-node=machine",
-                                "-bind=127.0.0.1",
-                                "-client=127.0.0.1",
-                                "-data-dir=" + folder.resolve("data"),
-                                "-http-port=" + port,
-                                "-dns-port=" + dnsPort,
-                                "-server-port=" + FreePort.find(),
-                                "-serf-lan-port=" + FreePort.find(),
-                                "-serf-wan-port=-1",
-                                "-hcl=ports { grpc = -1 }",
-                                "-hcl=performance { raft_multiplier = 1 }",
-                                "-hcl=disable_update_check = true")
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("agent.log").toFile())
-                        .start();
-        var agent = new ConsulAgent(process, port, dnsPort);
-        agent.awaitLeader();
-        return agent;
+    private final ServerProcess process = new ServerProcess("consul");
+    private final int port = FreePort.find();
+    private final int dnsPort = FreePort.find();
+
+    /** Starts the agent, and waits until it is the leader. */
+    void begin() {
+        process.begin(
+                List.of(
+                        PROGRAM.require().toString(),
+                        "agent",
+                        "-server",
+                        "-bootstrap-expect=1",
+                        "-node=machine",
+                        "-bind=127.0.0.1",
+                        "-client=127.0.0.1",
+                        "-data-dir=" + process.folder().resolve("data"),
+                        "-http-port=" + port,
+                        "-dns-port=" + dnsPort,
+                        "-server-port=" + FreePort.find(),
+                        "-serf-lan-port=" + FreePort.find(),
+                        "-serf-wan-port=-1",
+                        "-hcl=ports { grpc = -1 }",
+                        "-hcl=performance { raft_multiplier = 1 }",
+                        "-hcl=disable_update_check = true"));
+        process.await(this::knowsItself);
     }
 
-    private void awaitLeader() throws InterruptedException {
-        for (var attempt = 1; !knowsItself(); attempt++) {
-            if (attempt == ATTEMPTS_MAX || !process.isAlive()) {
-                close();
-                throw new AssertionError("the agent does not start");
-            }
-            Ticker.system().sleep(PAUSE);
-        }
-    }
-
-    private boolean knowsItself() throws InterruptedException {
+    private boolean knowsItself() {
         try {
             var nodes = HttpRequest.newBuilder(uri("catalog/nodes")).build();
             return send(nodes).contains("machine");
         } catch (IOException notYet) {
             return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted while asking an agent", e);
         }
     }
 
@@ -119,7 +107,6 @@ record ConsulAgent(Process process, int port, int dnsPort) implements AutoClosea
 
     @Override
     public void close() {
-        process.destroyForcibly();
-        process.onExit().join();
+        process.close();
     }
 }

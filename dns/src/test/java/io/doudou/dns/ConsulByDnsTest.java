@@ -13,24 +13,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Tests the registry against the DNS interface of a real Consul agent, with its quirks. */
 @Timeout(120)
 class ConsulByDnsTest {
 
-    @TempDir private static Path folder;
     private static ConsulAgent agent;
 
     private DnsRegistry registry;
 
     @BeforeAll
-    static void startAgent() throws Exception {
-        agent = ConsulAgent.start(folder);
+    static void startAgent() {
+        agent = new ConsulAgent();
+        agent.begin();
     }
 
     @AfterAll

@@ -5,7 +5,7 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ServerProcess;
 
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -20,15 +20,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 
 /** A real DNS server for the zone {@code svc.test}, whose records tests change while it runs. */
 final class KnotServer implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = new RequiredTool("knotd", "apt-get install knot");
+    private static final Name ORIGIN = Name.fromConstantString("svc.test.");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final long READY_SECONDS = 60;
 
     private static final String CONFIGURATION =
             """
@@ -59,13 +58,18 @@ final class KnotServer implements AutoCloseable {
             ns.svc.test. 0 A 127.0.0.1
             """;
 
-    private final Path folder;
-    private final int port;
-    private Process process;
+    private final Path program = PROGRAM.require();
+    private final ServerProcess process = new ServerProcess("knot");
+    private final int port = FreePort.find();
+    private final Path configuration = process.folder().resolve("knot.conf");
 
-    private KnotServer(Path folder, int port) {
-        this.folder = folder;
-        this.port = port;
+    private KnotServer() {
+        try {
+            Files.writeString(configuration, CONFIGURATION.formatted(port, process.folder()));
+            Files.writeString(process.folder().resolve("zone"), ZONE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -74,52 +78,23 @@ final class KnotServer implements AutoCloseable {
      * @throws org.opentest4j.TestAbortedException when the program is missing
      */
     static KnotServer start() {
-        PROGRAM.require();
-        try {
-            var folder = Files.createTempDirectory("doudou-knot");
-            var server = new KnotServer(folder, FreePort.find());
-            Files.writeString(
-                    folder.resolve("knot.conf"), CONFIGURATION.formatted(server.port, folder));
-            Files.writeString(folder.resolve("zone"), ZONE);
-            server.begin();
-            return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var server = new KnotServer();
+        server.begin();
+        return server;
     }
 
     /** Starts the program again, which then has the records from before. */
     void begin() {
-        try {
-            process =
-                    new ProcessBuilder(
-                                    PROGRAM.require().toString(),
-                                    "-c",
-                                    folder.resolve("knot.conf").toString())
-                            .redirectErrorStream(true)
-                            .redirectOutput(folder.resolve("log").toFile())
-                            .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
-        while (!isReady()) {
-            if (System.nanoTime() - end > 0 || !process.isAlive()) {
-                throw new AssertionError("knotd does not start; see " + folder.resolve("log"));
-            }
-        }
+        process.begin(List.of(program.toString(), "-c", configuration.toString()));
+        process.await(this::isReady);
     }
 
     private boolean isReady() {
         try {
-            Ticker.system().sleep(Duration.ofMillis(20));
-            return resolver(Duration.ofMillis(200)).send(new Update(name("svc.test."))).getRcode()
+            return resolver(Duration.ofMillis(200)).send(new Update(ORIGIN)).getRcode()
                     == Rcode.NOERROR;
         } catch (IOException notYet) {
             return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting for knotd", e);
         }
     }
 
@@ -133,29 +108,34 @@ final class KnotServer implements AutoCloseable {
 
     /** Adds the nodes of a service, as Kubernetes does for a headless Service. */
     void add(Service service) {
-        var update = new Update(name("svc.test."));
-        for (var node : service.nodes()) {
-            var url = URI.create(node.address());
-            var host = host(service, node);
-            replace(update, host, Type.A, url.getHost());
-            add(update, service.name(), Type.SRV, "0 1 " + url.getPort() + " " + host);
-        }
-        send(update);
+        send(
+                update -> {
+                    for (var node : service.nodes()) {
+                        var host = host(service, node);
+                        update.replace(host, Type.A, 0, URI.create(node.address()).getHost());
+                        update.add(inZone(service.name()), Type.SRV, 0, target(node, host));
+                    }
+                });
     }
 
     void remove(Service service) {
-        var update = new Update(name("svc.test."));
-        for (var node : service.nodes()) {
-            var url = URI.create(node.address());
-            var host = host(service, node);
-            update.delete(name(host));
-            delete(update, service.name(), Type.SRV, "0 1 " + url.getPort() + " " + host);
-        }
-        send(update);
+        send(
+                update -> {
+                    for (var node : service.nodes()) {
+                        var host = host(service, node);
+                        update.delete(host);
+                        update.delete(inZone(service.name()), Type.SRV, target(node, host));
+                    }
+                });
     }
 
-    private static String host(Service service, Node node) {
-        return node.id() + "." + service.name() + ".svc.test.";
+    private static Name host(Service service, Node node) {
+        return inZone(node.id() + "." + service.name());
+    }
+
+    /** The data of the SRV record of a node. */
+    private static String target(Node node, Name host) {
+        return "0 1 " + URI.create(node.address()).getPort() + " " + host;
     }
 
     /** Adds a record to a name of the zone. */
@@ -165,48 +145,22 @@ final class KnotServer implements AutoCloseable {
 
     /** Adds a record; its TTL in seconds then applies to all records of that name and type. */
     void add(String name, int type, String data, long timeToLive) {
-        var update = new Update(name("svc.test."));
-        try {
-            update.add(name(name + ".svc.test."), type, timeToLive, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        send(update);
+        send(update -> update.add(inZone(name), type, timeToLive, data));
     }
 
     /** Removes all records of a name. */
     void remove(String name) {
-        var update = new Update(name("svc.test."));
-        update.delete(name(name + ".svc.test."));
-        send(update);
+        send(update -> update.delete(inZone(name)));
     }
 
-    private static void add(Update update, String name, int type, String data) {
-        try {
-            update.add(name(name + ".svc.test."), type, 0, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private interface Change {
+        void addTo(Update update) throws IOException;
     }
 
-    private static void replace(Update update, String name, int type, String data) {
+    private void send(Change change) {
+        var update = new Update(ORIGIN);
         try {
-            update.replace(name(name), type, 0, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void delete(Update update, String name, int type, String data) {
-        try {
-            update.delete(name(name + ".svc.test."), type, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void send(Update update) {
-        try {
+            change.addTo(update);
             var rcode = resolver(TIMEOUT).send(update).getRcode();
             if (rcode != Rcode.NOERROR) {
                 throw new AssertionError("knotd says " + Rcode.string(rcode));
@@ -223,23 +177,17 @@ final class KnotServer implements AutoCloseable {
         return resolver;
     }
 
-    private static Name name(String text) {
-        return Name.fromConstantString(text);
+    private static Name inZone(String name) {
+        return Name.fromConstantString(name + "." + ORIGIN);
     }
 
     /** Ends the program as {@code kill -9} does. */
     void kill() {
-        process.destroyForcibly();
-        process.onExit().join();
+        process.kill();
     }
 
     @Override
     public void close() {
-        kill();
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process.close();
     }
 }

@@ -10,6 +10,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
+import io.doudou.testkit.JavaLauncher;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
@@ -63,22 +64,16 @@ class SpringCloudTest {
     }
 
     private static Process startOrders(EurekaHost server) throws IOException {
-        var command =
+        var command = JavaLauncher.plainCommand(SpringOrders.class.getName(), "-Xmx256m");
+        command.addAll(
                 List.of(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SpringOrders.class.getName(),
                         "--spring.application.name=orders",
                         "--server.address=127.0.0.1",
                         "--server.port=0",
                         "--eureka.instance.hostname=127.0.0.1",
                         // The default, unless the server's libraries are present, as here.
                         "--eureka.client.jersey.enabled=false",
-                        "--eureka.client.service-url.defaultZone=" + server.url());
+                        "--eureka.client.service-url.defaultZone=" + server.url()));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(LOG.toFile())

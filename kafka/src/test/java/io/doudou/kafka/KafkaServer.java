@@ -5,8 +5,9 @@ import static io.doudou.testkit.Eventually.eventually;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
+import io.doudou.testkit.JavaLauncher;
+import io.doudou.testkit.ServerProcess;
 import io.doudou.testkit.SmallDisk;
-import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
@@ -16,21 +17,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -39,7 +31,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class KafkaServer implements AutoCloseable {
 
-    private static final long READY_SECONDS = 300;
     private static final String CLUSTER = "AAAAAAAAAAAAAAAAAAAAAA";
 
     /** The first port needs no login and allows everything; the second requires a login. */
@@ -79,12 +70,11 @@ final class KafkaServer implements AutoCloseable {
             "org.apache.kafka.common.security.scram.ScramLoginModule required;";
 
     private final AtomicInteger prefixes = new AtomicInteger();
-    private final Path folder;
+    private final ServerProcess process = new ServerProcess("kafka");
     private final int port = FreePort.find();
     private final int securePort = FreePort.find();
     private final Certificate certificate;
     private final Optional<SmallDisk> disk;
-    private Process process;
 
     /**
      * Starts a server.
@@ -93,8 +83,11 @@ final class KafkaServer implements AutoCloseable {
      */
     private KafkaServer(Optional<Integer> megabytes)
             throws IOException, InterruptedException, GeneralSecurityException {
-        folder = Files.createTempDirectory("doudou-kafka");
-        disk = megabytes.isEmpty() ? Optional.empty() : Optional.of(disk(megabytes.get()));
+        var folder = process.folder();
+        disk =
+                megabytes.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(process.onSmallDisk(megabytes.get()));
         certificate = Certificate.make(folder, "ip:127.0.0.1");
         Files.writeString(
                 folder.resolve("server.pem"),
@@ -103,16 +96,9 @@ final class KafkaServer implements AutoCloseable {
                 folder.resolve("server.properties"),
                 CONFIGURATION.formatted(port, securePort, FreePort.find(), folder, SCRAM));
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-        var format =
-                start("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", configuration());
-        if (format.waitFor() != 0) {
-            throw new IOException(log());
-        }
+        process.run(
+                java("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", configuration()));
         begin();
-    }
-
-    private SmallDisk disk(int megabytes) throws IOException {
-        return SmallDisk.mount(Files.createDirectory(folder.resolve("data")), megabytes);
     }
 
     /** Another server, whose disk is soon full. */
@@ -141,54 +127,18 @@ final class KafkaServer implements AutoCloseable {
     }
 
     private String configuration() {
-        return folder.resolve("server.properties").toString();
-    }
-
-    private String log() throws IOException {
-        return Files.readString(folder.resolve("log"));
+        return process.folder().resolve("server.properties").toString();
     }
 
     /** Starts it, after {@link #kill} with what it has stored. */
-    void begin() throws IOException, InterruptedException {
-        process = start("kafka.Kafka", configuration());
-        var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
-        while (!isReady()) {
-            if (System.nanoTime() - end > 0 || !process.isAlive()) {
-                throw new AssertionError(log());
-            }
-            Ticker.system().sleep(Duration.ofMillis(20));
-        }
-    }
-
-    private boolean isReady() {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
-    private Process start(String main, String... arguments) throws IOException {
-        var command = java(main, arguments);
-        return new ProcessBuilder(disk.map(own -> own.command(command)).orElse(command))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
-                .start();
+    void begin() {
+        process.begin(java("kafka.Kafka", configuration()));
+        process.awaitPort(port);
     }
 
     /** The command for a JVM with the class path of the tests. */
     static List<String> java(String main, String... arguments) {
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx512m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                main));
+        var command = JavaLauncher.plainCommand(main, "-Xmx512m");
         command.addAll(List.of(arguments));
         return command;
     }
@@ -239,19 +189,9 @@ final class KafkaServer implements AutoCloseable {
         }
     }
 
-    /** Suspends the process until {@link #resume}; its connections stay open. */
-    void suspend() throws IOException, InterruptedException {
-        signal("STOP");
-        var status = Path.of("/proc", "" + process.pid(), "status");
-        eventually(() -> Files.readString(status).contains("State:\tT"));
-    }
-
-    void resume() throws IOException, InterruptedException {
-        signal("CONT");
-    }
-
-    private void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, "" + process.pid()).inheritIO().start().waitFor();
+    /** Sends a signal by its name: {@code STOP} suspends the server until {@code CONT}. */
+    void signal(String name) throws IOException, InterruptedException {
+        process.signal(name);
     }
 
     /** Deletes a topic and recreates it so quickly that few clients notice. */
@@ -279,30 +219,18 @@ final class KafkaServer implements AutoCloseable {
 
     /** Waits until it has ended by itself, and starts it again on a larger disk. */
     void beginWith(int megabytes) throws IOException, InterruptedException {
-        process.onExit().join();
+        process.awaitEnd();
         disk.orElseThrow().resize(megabytes);
         begin();
     }
 
     /** Ends it as {@code kill -9} does. */
     void kill() {
-        process.destroyForcibly();
-        process.onExit().join();
+        process.kill();
     }
 
     @Override
     public void close() {
-        if (process != null) {
-            kill();
-        }
-        disk.ifPresent(SmallDisk::close);
-        if (Files.notExists(folder)) {
-            return;
-        }
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process.close();
     }
 }

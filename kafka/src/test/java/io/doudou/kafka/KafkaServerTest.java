@@ -131,13 +131,13 @@ class KafkaServerTest {
         try (var broker = broker(settings)) {
             broker.subscribe("subscribed", _ -> {}, Terms.alone()).close();
             broker.publish("published", Message.of("1"));
-            server.suspend();
+            server.signal("STOP");
             try {
                 assertFailsInTime(broker, "subscribed", Unreachable.class);
                 assertFailsInTime(broker, "published", Unknown.class);
                 assertFailsInTime(broker, "new", Unreachable.class);
             } finally {
-                server.resume();
+                server.signal("CONT");
             }
             eventually(() -> isPublished(broker, "later"));
         }

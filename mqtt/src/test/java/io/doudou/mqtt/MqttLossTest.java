@@ -151,13 +151,13 @@ class MqttLossTest {
                 var connected = openPatient(server);
                 var fresh = openPatient(server)) {
             publish(connected, 1);
-            server.suspend();
+            server.signal("STOP");
             try {
                 assertThat(failuresWithinDeadline(connected, 1)).containsExactly(Unknown.class);
                 assertThat(failuresWithinDeadline(connected, 30)).contains(Unreachable.class);
                 assertThat(failuresWithinDeadline(fresh, 3)).containsOnly(Unreachable.class);
             } finally {
-                server.resume();
+                server.signal("CONT");
             }
             publish(connected, 2);
             publish(fresh, 3);

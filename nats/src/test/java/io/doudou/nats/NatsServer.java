@@ -1,6 +1,7 @@
 package io.doudou.nats;
 
 import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 import io.nats.client.Nats;
@@ -19,14 +20,13 @@ final class NatsServer implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = RequiredTool.debian("nats-server");
 
-    private final ServerProcess process;
-    private final int port;
-    private final Path configuration;
+    private final Path program = PROGRAM.require();
+    private final ServerProcess process = new ServerProcess("nats");
+    private final int port = FreePort.find();
+    private final Path configuration = process.folder().resolve("server.conf");
 
-    private NatsServer(ServerProcess process, int port, Path configuration) {
-        this.process = process;
-        this.port = port;
-        this.configuration = configuration;
+    private NatsServer(String lines) {
+        configure(lines);
     }
 
     /**
@@ -51,31 +51,18 @@ final class NatsServer implements AutoCloseable {
      * @param lines may name its folder as {@code %s}
      */
     static NatsServer start(String lines) {
-        var server = prepare(lines);
+        var server = new NatsServer(lines);
         server.begin();
         return server;
     }
 
     /** A server that has its port and is not started yet. */
     static NatsServer prepare() {
-        return prepare("jetstream { store_dir: \"%s\" }");
-    }
-
-    private static NatsServer prepare(String lines) {
-        PROGRAM.require();
-        try {
-            var process = new ServerProcess("nats");
-            var configuration = process.folder().resolve("server.conf");
-            var server = new NatsServer(process, ServerProcess.freePort(), configuration);
-            server.configure(lines);
-            return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new NatsServer("jetstream { store_dir: \"%s\" }");
     }
 
     /** Sets the configuration for the next start. */
-    void configure(String lines) throws IOException {
+    void configure(String lines) {
         var payload = lines.contains("max_payload") ? "" : "max_payload: 2MB";
         var all =
                 """
@@ -84,7 +71,11 @@ final class NatsServer implements AutoCloseable {
                 %s
                 """
                         .formatted(port, payload, lines.formatted(process.folder()));
-        Files.writeString(configuration, all);
+        try {
+            Files.writeString(configuration, all);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The server's log since its start. */
@@ -98,7 +89,7 @@ final class NatsServer implements AutoCloseable {
     }
 
     void begin() {
-        process.begin(List.of(PROGRAM.require().toString(), "-c", configuration.toString()));
+        process.begin(List.of(program.toString(), "-c", configuration.toString()));
         process.await(this::isReady);
     }
 

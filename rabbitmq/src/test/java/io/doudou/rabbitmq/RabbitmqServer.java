@@ -7,25 +7,16 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ServerProcess;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /**
  * A real server on free ports, in a folder that begins empty. The test classes of a JVM share one,
@@ -34,8 +25,6 @@ import java.util.stream.Stream;
 final class RabbitmqServer {
 
     private static final RequiredTool PROGRAM = RequiredTool.debian("rabbitmq-server");
-
-    private static final long READY_SECONDS = 300;
 
     /** The users and their permissions. */
     private static final String DEFINITIONS =
@@ -61,16 +50,15 @@ final class RabbitmqServer {
     private static final String QUICK = "[{ra, [{wal_write_strategy, sync_after_notify}]}].";
 
     private final AtomicInteger exchanges = new AtomicInteger();
-    private final Path folder;
+    private final ServerProcess process = new ServerProcess("rabbitmq");
     private final int port = FreePort.find();
     private final int tlsPort = FreePort.find();
     private final int nodePort = FreePort.find();
     private final Certificate certificate;
     private int mapperPort;
-    private Process process;
 
     private RabbitmqServer() throws IOException, InterruptedException, GeneralSecurityException {
-        folder = Files.createTempDirectory("doudou-rabbitmq");
+        var folder = process.folder();
         certificate = Certificate.make(folder, "ip:127.0.0.1");
         Files.writeString(folder.resolve("definitions.json"), DEFINITIONS);
         var configuration =
@@ -88,7 +76,7 @@ final class RabbitmqServer {
                 configuration.formatted(
                         port, tlsPort, certificate.certificate(), certificate.key(), folder));
         Files.writeString(folder.resolve("advanced.config"), QUICK);
-        Runtime.getRuntime().addShutdownHook(new Thread(this::end));
+        Runtime.getRuntime().addShutdownHook(new Thread(process::close));
         begin();
     }
 
@@ -130,43 +118,24 @@ final class RabbitmqServer {
     }
 
     /** Starts it, after {@link #kill} with what it has stored. */
-    void begin() throws IOException, InterruptedException {
+    void begin() {
         mapperPort = FreePort.find();
-        process = start();
-        var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
-        while (!isReady()) {
-            if (System.nanoTime() - end > 0 || !process.isAlive()) {
-                throw new AssertionError(Files.readString(folder.resolve("log")));
-            }
-            Ticker.system().sleep(Duration.ofMillis(20));
-        }
+        process.begin(command());
+        process.awaitPort(port);
     }
 
-    private boolean isReady() {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
-    private Process start(String... command) throws IOException {
-        var words = new ArrayList<>(List.of("../dev/rabbitmq", folder.toString()));
+    private List<String> command(String... tool) {
+        var words = new ArrayList<>(List.of("../dev/rabbitmq", process.folder().toString()));
         words.addAll(List.of("" + port, "" + nodePort, "" + mapperPort));
-        words.addAll(List.of(command));
-        return new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
-                .start();
+        words.addAll(List.of(tool));
+        return words;
     }
 
     /** Runs a command of {@code rabbitmqctl}, which takes about a second. */
     void control(String... words) throws IOException, InterruptedException {
-        var command = Stream.concat(Stream.of("rabbitmqctl"), Arrays.stream(words));
-        if (start(command.toArray(String[]::new)).waitFor() != 0) {
-            throw new IOException(Files.readString(folder.resolve("log")));
-        }
+        var command = command("rabbitmqctl");
+        command.addAll(List.of(words));
+        process.run(command);
     }
 
     /** A connection of another program. */
@@ -206,28 +175,12 @@ final class RabbitmqServer {
 
     /** Ends it as {@code kill -9} does. */
     void kill() {
-        process.destroyForcibly();
-        process.onExit().join();
+        process.kill();
     }
 
     /** Kills the server and deletes its data, as in a pod without a volume. */
     void lose() {
         kill();
-        delete(folder.resolve("data"));
-    }
-
-    private void end() {
-        if (process != null) {
-            kill();
-        }
-        delete(folder);
-    }
-
-    private static void delete(Path folder) {
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process.delete("data");
     }
 }

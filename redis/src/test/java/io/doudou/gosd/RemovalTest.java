@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.redis.Monitor;
 import io.doudou.redis.RedisServer;
+import io.doudou.testkit.JavaLauncher;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,18 +56,10 @@ class RemovalTest {
     }
 
     private void start(String address) throws Exception {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = JavaLauncher.plainCommand(RemovingProgram.class.getName());
+        command.addAll(List.of(address, AFTER_MILLIS));
         var process =
-                new ProcessBuilder(
-                                java,
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                RemovingProgram.class.getName(),
-                                address,
-                                AFTER_MILLIS)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         running.add(process);
         assertThat(process.inputReader().readLine()).isEqualTo("ready");
     }

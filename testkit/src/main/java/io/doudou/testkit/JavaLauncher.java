@@ -59,6 +59,19 @@ public final class JavaLauncher {
         return command;
     }
 
+    /**
+     * The same command without an archive, for tests that start too few programs to profit from it.
+     *
+     * @param main the name of the class that has the main method
+     */
+    public static List<String> plainCommand(String main, String... options) {
+        var command = new ArrayList<String>(List.of(JAVA));
+        command.addAll(SOON);
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
+        return command;
+    }
+
     private synchronized List<String> archived() {
         if (archived == null) {
             try {

@@ -2,6 +2,7 @@ package io.doudou.testkit;
 
 import static io.doudou.testkit.Eventually.eventually;
 
+import io.doudou.plugin.Reach;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,10 @@ import java.util.function.BooleanSupplier;
 public final class ServerProcess implements AutoCloseable {
 
     private static final Duration READY = Duration.ofSeconds(60);
+
+    /** Servers that run in a JVM or in Erlang start slowly on a busy machine. */
+    private static final Duration LISTENING = Duration.ofMinutes(5);
+
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Path folder;
@@ -59,21 +64,42 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts the program. */
     public void begin(List<String> command) {
+        process = start(command, folder.resolve("log"));
+    }
+
+    /** Runs a tool of the server to its end; fails with its output unless it succeeds. */
+    public void run(List<String> command) throws IOException, InterruptedException {
+        var output = folder.resolve("tool-output");
+        if (start(command, output).waitFor() != 0) {
+            throw new IOException(Files.readString(output));
+        }
+    }
+
+    private Process start(List<String> command, Path output) {
         try {
-            process =
-                    new ProcessBuilder(disk == null ? command : disk.command(command))
-                            .redirectErrorStream(true)
-                            .redirectOutput(folder.resolve("log").toFile())
-                            .start();
+            return new ProcessBuilder(disk == null ? command : disk.command(command))
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /** Waits until a local port accepts connections; fails as {@link #await} does, but later. */
+    public void awaitPort(int port) {
+        var address = "127.0.0.1:" + port;
+        await(LISTENING, () -> Reach.of(address, Duration.ofSeconds(1)) == Reach.REACHED);
+    }
+
     /** Waits for a condition; fails with the log after a minute, or when the server has ended. */
     public void await(BooleanSupplier condition) {
+        await(READY, condition);
+    }
+
+    private void await(Duration limit, BooleanSupplier condition) {
         var time = Ticker.system();
-        var end = time.nanos() + READY.toNanos();
+        var end = time.nanos() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (time.nanos() - end > 0 || process == null || !process.isAlive()) {
                 throw new AssertionError("the server did not become ready: " + log());
@@ -106,6 +132,13 @@ public final class ServerProcess implements AutoCloseable {
                 var status = Path.of("/proc", "" + process.pid(), "status");
                 eventually(() -> Files.readString(status).contains("State:\tT"));
             }
+        }
+    }
+
+    /** Waits until it has ended by itself. */
+    public void awaitEnd() {
+        if (process != null) {
+            process.onExit().join();
         }
     }
 

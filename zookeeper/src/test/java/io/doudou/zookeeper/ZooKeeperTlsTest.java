@@ -1,15 +1,14 @@
 package io.doudou.zookeeper;
 
+import static io.doudou.zookeeper.ZooKeeperFaultsTest.open;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Settings;
 import io.doudou.registry.Node;
-import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.testkit.Certificate;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** A real server, in a process of its own, that speaks TLS. */
 @Timeout(120)
@@ -59,7 +57,7 @@ class ZooKeeperTlsTest {
         var both =
                 Files.readString(certificate.key()) + Files.readString(certificate.certificate());
         var store = Files.writeString(folder.resolve("both.pem"), both);
-        server.begin(
+        server.beginAt(
                 "secureClientPort",
                 """
                 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
@@ -67,11 +65,6 @@ class ZooKeeperTlsTest {
                 ssl.keyStore.type=PEM
                 ssl.clientAuth=none
                 """
-                        .formatted(store),
-                List.of());
-    }
-
-    private static Registry open(Settings settings) {
-        return new ZooKeeperRegistry(settings, Ticker.system(), new Random(1));
+                        .formatted(store));
     }
 }
