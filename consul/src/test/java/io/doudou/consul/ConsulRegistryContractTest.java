@@ -4,7 +4,7 @@ import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.time.Duration;
@@ -13,18 +13,11 @@ import java.util.Random;
 /** A registry in a real agent. */
 class ConsulRegistryContractTest extends RegistryContract {
 
-    private static ConsulServer server;
+    @AutoClose private static ConsulServer server;
 
     @BeforeAll
     static void startServer() {
         server = ConsulServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

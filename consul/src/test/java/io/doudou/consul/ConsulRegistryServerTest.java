@@ -12,7 +12,7 @@ import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,14 +31,7 @@ class ConsulRegistryServerTest {
             acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
             """;
 
-    private ConsulServer server;
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private ConsulServer server;
 
     @Test
     void theRegistrationMatchesThatOfGoMicro() {

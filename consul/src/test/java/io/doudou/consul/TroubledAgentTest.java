@@ -14,7 +14,7 @@ import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,14 +37,7 @@ class TroubledAgentTest {
     private static final Service USERS =
             Service.of("users", List.of(new Node("users-1", "http://127.0.0.1:6060", Map.of())));
 
-    private ConsulServer server;
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private ConsulServer server;
 
     @Test
     void heartbeatsResumeAfterTheTokenWasRefusedForAWhile() throws Exception {

@@ -11,7 +11,7 @@ import io.doudou.testkit.Certificate;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ import java.util.Random;
 /** Certificate verification for an agent with TLS. */
 class TrustTest {
 
-    private ConsulServer agent;
+    @AutoClose private ConsulServer agent;
     private Settings secure;
     private Certificate certificate;
 
@@ -38,13 +38,6 @@ class TrustTest {
                         "cert_file = \"%s\"".formatted(certificate.certificate()),
                         "key_file = \"%s\"".formatted(certificate.key()));
         secure = Settings.none().with(ConsulOptions.ADDRESS, "https://127.0.0.1:" + port);
-    }
-
-    @AfterEach
-    void stopAgent() {
-        if (agent != null) {
-            agent.close();
-        }
     }
 
     @Test

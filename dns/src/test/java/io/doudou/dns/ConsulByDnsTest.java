@@ -7,8 +7,7 @@ import io.doudou.registry.Service;
 import io.doudou.registry.Watch;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,9 @@ import java.util.List;
 @Timeout(120)
 class ConsulByDnsTest {
 
-    private static ConsulAgent agent;
+    @AutoClose private static ConsulAgent agent;
 
-    private DnsRegistry registry;
+    @AutoClose private DnsRegistry registry;
 
     @BeforeAll
     static void startAgent() {
@@ -31,21 +30,9 @@ class ConsulByDnsTest {
         agent.begin();
     }
 
-    @AfterAll
-    static void stopAgent() {
-        if (agent != null) {
-            agent.close();
-        }
-    }
-
     @BeforeEach
     void open() {
         registry = new DnsRegistry(agent.settings(), Ticker.system());
-    }
-
-    @AfterEach
-    void closeRegistry() {
-        registry.close();
     }
 
     @Test

@@ -5,21 +5,14 @@ import io.doudou.registry.Service;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 import java.time.Duration;
 
 /** A registry in a real DNS server, which knows neither versions nor metadata. */
 class DnsRegistryContractTest extends RegistryContract {
 
-    private KnotServer server;
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private KnotServer server;
 
     @Override
     protected Registry open() {

@@ -14,7 +14,7 @@ import io.doudou.testkit.LogLines;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,18 +30,11 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class DnsRegistryServerTest {
 
-    private static KnotServer server;
+    @AutoClose private static KnotServer server;
 
     @BeforeAll
     static void startServer() {
         server = KnotServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Test

@@ -17,7 +17,7 @@ import io.doudou.registry.Service;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,18 +43,11 @@ class EtcdFaultsTest {
     /** Enough for etcd's two initial log files of 64 MB, and little more. */
     private static final int DISK_MEGABYTES = 140;
 
-    private EtcdServer server;
+    @AutoClose private EtcdServer server;
 
     @BeforeEach
     void startServer() throws IOException {
         server = EtcdServer.start("--quota-backend-bytes=200000");
-    }
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Test

@@ -13,7 +13,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +27,7 @@ class EtcdLoginTest {
 
     @TempDir private static Path folder;
 
-    private static EtcdServer server;
+    @AutoClose private static EtcdServer server;
     private static Settings trusting;
 
     @BeforeAll
@@ -96,13 +96,6 @@ class EtcdLoginTest {
                     }
                     out.endObject();
                 });
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Test

@@ -13,7 +13,7 @@ import io.doudou.registry.Service;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,18 +29,11 @@ import java.util.Random;
 /** A registry in a real server. */
 class EtcdRegistryContractTest extends RegistryContract {
 
-    private static EtcdServer server;
+    @AutoClose private static EtcdServer server;
 
     @BeforeAll
     static void startServer() throws IOException {
         server = EtcdServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.doudou.registry.Service;
 import io.doudou.testkit.Certificate;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,7 +35,7 @@ class EurekaLoginTest {
 
     @TempDir private static Path folder;
 
-    private static EurekaHost server;
+    @AutoClose private static EurekaHost server;
     private static Settings trusting;
 
     @BeforeAll
@@ -48,13 +48,6 @@ class EurekaLoginTest {
                         .with(EurekaOptions.PASSWORD, "secret")
                         .with(EurekaOptions.CHECK, false)
                         .with(EurekaOptions.TIMEOUT, Duration.ofSeconds(30));
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Test

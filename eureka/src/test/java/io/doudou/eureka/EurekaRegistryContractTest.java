@@ -18,7 +18,7 @@ import io.doudou.registry.Service;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,18 +53,11 @@ class EurekaRegistryContractTest extends RegistryContract {
             "metadata":{"zone":"west"}}}\
             """;
 
-    private static EurekaHost server;
+    @AutoClose private static EurekaHost server;
 
     @BeforeAll
     static void startServer() throws IOException {
         server = new EurekaHost();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     /** Nothing listens at the addresses of the contract. */

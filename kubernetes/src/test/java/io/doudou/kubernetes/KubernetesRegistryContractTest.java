@@ -5,7 +5,7 @@ import io.doudou.registry.Service;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
@@ -15,12 +15,7 @@ import java.time.Duration;
 class KubernetesRegistryContractTest extends RegistryContract {
 
     @TempDir private Path account;
-    private StandInApi api;
-
-    @AfterEach
-    void stopServer() {
-        api.close();
-    }
+    @AutoClose private StandInApi api;
 
     @Override
     protected Registry open() throws Exception {

@@ -13,7 +13,7 @@ import io.doudou.task.Workers;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -29,18 +29,11 @@ import java.util.function.BiConsumer;
 /** A broker on a real server. */
 class MqttBrokerContractTest extends BrokerContract {
 
-    private static MosquittoServer server;
+    @AutoClose private static MosquittoServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = MosquittoServer.start("allow_anonymous true");
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

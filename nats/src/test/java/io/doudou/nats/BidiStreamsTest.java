@@ -11,7 +11,7 @@ import io.doudou.transport.Conversation;
 import io.doudou.transport.Transport;
 import io.nats.client.Nats;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,18 +29,11 @@ class BidiStreamsTest {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final Message OPENING = Message.of("");
 
-    private NatsServer server;
+    @AutoClose private NatsServer server;
 
     @BeforeEach
     void startServer() {
         server = NatsServer.startWithoutStreams();
-    }
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     /** Sends each message back. The latches open when a stream begins, and when it has failed. */

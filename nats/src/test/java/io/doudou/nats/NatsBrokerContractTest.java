@@ -4,7 +4,7 @@ import io.doudou.broker.Broker;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.util.Random;
@@ -15,18 +15,11 @@ import java.util.Random;
  */
 class NatsBrokerContractTest extends BrokerContract {
 
-    private static NatsServer server;
+    @AutoClose private static NatsServer server;
 
     @BeforeAll
     static void startServer() {
         server = NatsServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 import io.nats.client.Nats;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,12 +37,7 @@ class NatsMemoryTest {
     private final MessageBudget small = new MessageBudget(2 * LARGE.length);
     private final CountDownLatch isTaking = new CountDownLatch(1);
     private final List<String> taken = new CopyOnWriteArrayList<>();
-    private NatsServer server;
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
+    @AutoClose private NatsServer server;
 
     private Broker open(Settings settings) {
         return NatsBroker.open(settings, Ticker.system(), new Random(), small);

@@ -12,7 +12,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,14 +34,7 @@ class NatsRefusalsTest {
     private static final String HERE = "ip:127.0.0.1";
 
     @TempDir private Path folder;
-    private NatsServer server;
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private NatsServer server;
 
     @ParameterizedTest
     @EnumSource

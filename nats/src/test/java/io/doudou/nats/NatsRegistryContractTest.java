@@ -4,7 +4,7 @@ import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.time.Duration;
@@ -12,18 +12,11 @@ import java.time.Duration;
 /** Runs the registry contract within one program, over a real server. */
 class NatsRegistryContractTest extends RegistryContract {
 
-    private static NatsServer server;
+    @AutoClose private static NatsServer server;
 
     @BeforeAll
     static void startServer() {
         server = NatsServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -18,7 +18,7 @@ import io.doudou.time.Ticker;
 import io.nats.client.Message;
 import io.nats.client.Nats;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,14 +41,7 @@ class NatsRegistryServerTest {
                     List.of(),
                     List.of(node("users-1", "http://127.0.0.1:6060/api")));
 
-    private NatsServer server;
-
-    @AfterEach
-    void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private NatsServer server;
 
     @Test
     void aRegisteredServiceIsFoundUnchanged() throws Exception {

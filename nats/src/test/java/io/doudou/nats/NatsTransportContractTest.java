@@ -4,7 +4,7 @@ import io.doudou.testkit.TransportContract;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Transport;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.util.Random;
@@ -12,18 +12,11 @@ import java.util.Random;
 /** Calls over a real server. */
 class NatsTransportContractTest extends TransportContract {
 
-    private static NatsServer server;
+    @AutoClose private static NatsServer server;
 
     @BeforeAll
     static void startServer() {
         server = NatsServer.start();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.io.IOException;
@@ -16,20 +16,13 @@ class PubsubBrokerContractTest extends BrokerContract {
 
     private static final AtomicInteger TESTS = new AtomicInteger();
 
-    private static PubsubServer server;
+    @AutoClose private static PubsubServer server;
 
     private Settings settings = Settings.none();
 
     @BeforeAll
     static void start() throws IOException {
         server = PubsubServer.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     // region: contract

@@ -21,6 +21,7 @@ import io.doudou.time.Ticker;
 import io.grpc.Status;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,8 +51,8 @@ class PubsubLoginTest {
     private static final String TOKEN = "right";
 
     @TempDir private Path folder;
-    private PubsubServer emulator;
-    private TokenProxy proxy;
+    @AutoClose private PubsubServer emulator;
+    @AutoClose private TokenProxy proxy;
     private HttpServer tokens;
     private Settings settings;
 
@@ -73,15 +74,9 @@ class PubsubLoginTest {
     }
 
     @AfterEach
-    void stopServers() {
+    void stopTokenServer() {
         if (tokens != null) {
             tokens.stop(0);
-        }
-        if (proxy != null) {
-            proxy.close();
-        }
-        if (emulator != null) {
-            emulator.close();
         }
     }
 

@@ -4,9 +4,9 @@ import io.doudou.redis.RedisServer;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,7 +15,7 @@ import java.util.Random;
 class RedisDriverContractTest extends DriverContract {
 
     private final List<RedisDriver> opened = new ArrayList<>();
-    private RedisServer server;
+    @AutoClose private RedisServer server;
 
     @BeforeEach
     void startServer() throws Exception {
@@ -23,11 +23,8 @@ class RedisDriverContractTest extends DriverContract {
     }
 
     @AfterEach
-    void stopServer() throws IOException {
+    void closeDrivers() {
         opened.forEach(RedisDriver::close);
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

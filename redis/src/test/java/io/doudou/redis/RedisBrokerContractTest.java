@@ -4,7 +4,7 @@ import io.doudou.broker.Broker;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.util.Random;
@@ -12,18 +12,11 @@ import java.util.Random;
 /** Every message goes through the server, from one broker to another. */
 class RedisBrokerContractTest extends BrokerContract {
 
-    private static RedisServer server;
+    @AutoClose private static RedisServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = RedisServer.start(RedisServer.REDIS);
-    }
-
-    @AfterAll
-    static void stopServer() throws Exception {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

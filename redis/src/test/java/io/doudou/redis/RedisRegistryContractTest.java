@@ -3,7 +3,7 @@ package io.doudou.redis;
 import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.time.Duration;
@@ -11,18 +11,11 @@ import java.time.Duration;
 /** Runs the registry contract with leases, between two registries. */
 class RedisRegistryContractTest extends RegistryContract {
 
-    private static RedisServer server;
+    @AutoClose private static RedisServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = RedisServer.start(RedisServer.REDIS);
-    }
-
-    @AfterAll
-    static void stopServer() throws Exception {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,18 +34,11 @@ import java.util.ServiceLoader;
 @Timeout(30)
 class RefusalsTest {
 
-    private static RedisServer server;
+    @AutoClose private static RedisServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = RedisServer.start(RedisServer.REDIS);
-    }
-
-    @AfterAll
-    static void stopServer() throws Exception {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @BeforeEach

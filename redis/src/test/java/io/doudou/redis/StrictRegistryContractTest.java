@@ -5,7 +5,7 @@ import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.util.SplittableRandom;
@@ -13,18 +13,11 @@ import java.util.SplittableRandom;
 /** Runs the registry contract in strict mode, which stores only name and URL, as gosd does. */
 class StrictRegistryContractTest extends RegistryContract {
 
-    private static RedisServer server;
+    @AutoClose private static RedisServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = RedisServer.start(RedisServer.REDIS);
-    }
-
-    @AfterAll
-    static void stopServer() throws Exception {
-        if (server != null) {
-            server.close();
-        }
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.doudou.testkit.Certificate;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,14 +29,7 @@ class TlsTest {
     private static final String HERE = "ip:127.0.0.1";
 
     @TempDir private Path folder;
-    private RedisServer server;
-
-    @AfterEach
-    void stopServer() throws Exception {
-        if (server != null) {
-            server.close();
-        }
-    }
+    @AutoClose private RedisServer server;
 
     @Test
     void servicesAndMessagesGoToAServerWhoseCertificateIsTrusted() throws Exception {

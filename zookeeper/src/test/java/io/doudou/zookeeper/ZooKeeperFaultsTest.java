@@ -18,7 +18,7 @@ import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
 import org.apache.curator.test.TestingServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,16 +44,11 @@ class ZooKeeperFaultsTest {
             {"id":"users-go","address":"10.0.0.7:4000","metadata":{"protocol":"mucp"}}]}\
             """;
 
-    private TestingServer server;
+    @AutoClose private TestingServer server;
 
     @BeforeEach
     void startServer() throws Exception {
         server = new TestingServer();
-    }
-
-    @AfterEach
-    void stopServer() throws IOException {
-        server.close();
     }
 
     private Settings settings() {

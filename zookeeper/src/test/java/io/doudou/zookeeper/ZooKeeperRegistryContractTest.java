@@ -6,27 +6,19 @@ import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
 import org.apache.curator.test.TestingServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
-import java.io.IOException;
 import java.util.Random;
 
 /** A registry in a real server, which runs in this JVM. */
 class ZooKeeperRegistryContractTest extends RegistryContract {
 
-    private static TestingServer server;
+    @AutoClose private static TestingServer server;
 
     @BeforeAll
     static void startServer() throws Exception {
         server = new TestingServer();
-    }
-
-    @AfterAll
-    static void stopServer() throws IOException {
-        if (server != null) {
-            server.close();
-        }
     }
 
     /** Needs no clean-up: nodes of earlier tests ended with their sessions. */
