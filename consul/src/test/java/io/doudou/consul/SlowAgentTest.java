@@ -2,7 +2,9 @@ package io.doudou.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 
 import io.doudou.option.Settings;
@@ -123,16 +125,11 @@ class SlowAgentTest {
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 503})
     void aRegistrationIsRepeatedWhileTheAgentIsBusy(int status) {
-        agent.createContext("/v1/agent/service/register", exchange -> refuse(exchange, status));
+        agent.createContext(
+                "/v1/agent/service/register", HttpHandlers.of(status, new Headers(), ""));
         try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1))) {
             registry.register(service("users"));
             assertThat(registry.workers().toString()).contains("register users-1: " + status);
-        }
-    }
-
-    private static void refuse(HttpExchange exchange, int status) throws IOException {
-        try (exchange) {
-            exchange.sendResponseHeaders(status, -1);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.doudou.consul;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,15 +53,13 @@ class TroubledAgentTest {
         try (var registry = open(settings);
                 var watch = registry.watch("users")) {
             registry.register(USERS);
-            while (watch.next().orElseThrow().isEmpty()) {
-                // Wait until the node is registered.
-            }
+            seen(watch, found -> !found.isEmpty());
             server.delete("/v1/acl/token/" + accessor, "X-Consul-Token", "root");
             eventually(() -> isRefused(registry));
             server.await("/v1/agent/checks?token=root", "TTL expired");
             allow();
             server.await("/v1/agent/checks?token=root", "\"Status\":\"passing\"");
-            eventually(() -> isFound(registry));
+            awaitUsers(registry);
         }
     }
 
@@ -79,12 +79,8 @@ class TroubledAgentTest {
         }
     }
 
-    private static boolean isFound(Registry registry) {
-        try {
-            return registry.lookup("users").equals(List.of(USERS));
-        } catch (ServiceException notYet) {
-            return false;
-        }
+    private static void awaitUsers(Registry registry) {
+        eventually(despiteOutages(() -> registry.lookup("users").equals(List.of(USERS))));
     }
 
     @Test
@@ -93,7 +89,7 @@ class TroubledAgentTest {
         var impatient = server.settings().with(ConsulOptions.TIMEOUT, Duration.ofMillis(500));
         try (var registry = open(impatient)) {
             registry.register(USERS);
-            eventually(() -> isFound(registry));
+            awaitUsers(registry);
             server.signal("STOP");
             try {
                 assertThatThrownBy(() -> registry.lookup("users"))
@@ -102,7 +98,7 @@ class TroubledAgentTest {
             } finally {
                 server.signal("CONT");
             }
-            eventually(() -> isFound(registry));
+            awaitUsers(registry);
         }
     }
 

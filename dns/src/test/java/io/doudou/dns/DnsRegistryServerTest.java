@@ -1,9 +1,12 @@
 package io.doudou.dns;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Eventually.seen;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -84,10 +87,6 @@ class DnsRegistryServerTest {
                                 Map.of("weight", "1", "status", "suspect")));
     }
 
-    private static org.assertj.core.groups.Tuple tuple(Object... values) {
-        return org.assertj.core.groups.Tuple.tuple(values);
-    }
-
     /** This many do not fit into a UDP packet. */
     @Test
     void twoHundredNodesAreFoundWhole() {
@@ -148,27 +147,15 @@ class DnsRegistryServerTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("other.svc.test.")
                     .hasMessageContaining("does not respond");
-            awaitHindered(registry);
+            eventually(() -> isFailing(registry.workers(), "dns-known"));
             assertThat(ids(registry.lookup("known"))).containsExactly("10.0.0.5:6060");
 
             own.begin();
             own.remove("known");
             try (var watch = registry.watch("known")) {
-                var nodes = watch.next().orElseThrow();
-                while (!nodes.isEmpty()) {
-                    nodes = watch.next().orElseThrow();
-                }
+                seen(watch, List::isEmpty);
             }
         }
-    }
-
-    /** Waits until the worker of a service has noticed that the server is down. */
-    private static void awaitHindered(DnsRegistry registry) {
-        eventually(
-                () ->
-                        registry.workers().stream()
-                                .filter(each -> each.name().equals("dns-known"))
-                                .anyMatch(each -> each.failingSince().isPresent()));
     }
 
     @Test

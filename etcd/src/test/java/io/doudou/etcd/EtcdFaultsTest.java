@@ -2,6 +2,7 @@ package io.doudou.etcd;
 
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
+import static io.doudou.testkit.WorkerStatuses.lastFailures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 
 /** A real server that is killed, loses its data, is full, or has keys of other programs. */
 @Timeout(120)
@@ -140,7 +140,7 @@ class EtcdFaultsTest {
         }
         try (var registry = open(server.settings())) {
             registry.register(service("users", "a"));
-            assertThat(reason(registry)).contains("database space exceeded");
+            assertThat(lastFailures(registry.workers())).contains("database space exceeded");
             makeSpace();
             eventually(() -> count(registry) == 1);
             assertThat(registry.workers())
@@ -163,7 +163,8 @@ class EtcdFaultsTest {
                 // It ends when it cannot write, and its log says why.
                 eventually(() -> put(small, "fill", "x".repeat(1_000_000), "").isEmpty());
                 registry.register(service("users", "b"));
-                assertThat(reason(registry)).contains(small.url(), "a disk is full");
+                assertThat(lastFailures(registry.workers()))
+                        .contains(small.url(), "a disk is full");
                 disk.resize(4 * DISK_MEGABYTES);
                 small.begin();
                 eventually(() -> count(registry) == 2);
@@ -206,13 +207,6 @@ class EtcdFaultsTest {
         var body = "{\"key\":\"%s\",\"value\":\"%s\"%s}";
         return to.post(
                 "kv/put", body.formatted(EtcdServer.base64(key), EtcdServer.base64(value), more));
-    }
-
-    /** Why registrations cannot be renewed. */
-    static String reason(Registry registry) {
-        return registry.workers().stream()
-                .flatMap(each -> each.lastFailure().stream())
-                .collect(Collectors.joining());
     }
 
     private static int count(Registry registry) {

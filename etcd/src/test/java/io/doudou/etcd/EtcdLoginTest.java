@@ -2,9 +2,10 @@ package io.doudou.etcd;
 
 import static io.doudou.etcd.EtcdFaultsTest.count;
 import static io.doudou.etcd.EtcdFaultsTest.open;
-import static io.doudou.etcd.EtcdFaultsTest.reason;
 import static io.doudou.etcd.EtcdFaultsTest.service;
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Eventually.seen;
+import static io.doudou.testkit.WorkerStatuses.lastFailures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -103,9 +104,7 @@ class EtcdLoginTest {
         try (var registry = open(trusting.with(EtcdOptions.USER, "shop"));
                 var watch = registry.watch("users")) {
             registry.register(service("users", "a"));
-            while (watch.next().orElseThrow().isEmpty()) {
-                // The next snapshot has the node.
-            }
+            seen(watch, found -> !found.isEmpty());
             assertThat(registry.list()).containsExactly("users");
         }
     }
@@ -132,7 +131,7 @@ class EtcdLoginTest {
                 var root = new EtcdGateway(trusting.with(EtcdOptions.USER, "root"))) {
             registry.register(service("late", "a"));
             server.begin();
-            eventually(() -> reason(registry).contains("GDD_ETCD_PASSWORD"));
+            eventually(() -> lastFailures(registry.workers()).contains("GDD_ETCD_PASSWORD"));
             addUser(root, "late", "shop");
             eventually(() -> count(registry, "late") == 1);
         }

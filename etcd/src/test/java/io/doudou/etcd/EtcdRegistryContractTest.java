@@ -3,7 +3,8 @@ package io.doudou.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 
 import io.doudou.fault.Unreachable;
@@ -97,7 +98,7 @@ class EtcdRegistryContractTest extends RegistryContract {
     @ValueSource(ints = {408, 429, 503})
     void theNextMemberIsAskedWhenOneIsBusy(int status) throws IOException {
         var busy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        busy.createContext("/", exchange -> respond(exchange, status));
+        busy.createContext("/", HttpHandlers.of(status, new Headers(), ""));
         busy.start();
         var both = "127.0.0.1:%d,%s".formatted(busy.getAddress().getPort(), server.url());
         try (var registry =
@@ -106,12 +107,6 @@ class EtcdRegistryContractTest extends RegistryContract {
             assertThat(registry.lookup("users")).hasSize(1);
         } finally {
             busy.stop(0);
-        }
-    }
-
-    private static void respond(HttpExchange exchange, int status) throws IOException {
-        try (exchange) {
-            exchange.sendResponseHeaders(status, -1);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.eureka;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.WorkerStatuses.lastFailures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 
 /** A real server that speaks TLS, and demands a login by Spring Security. */
 @Timeout(120)
@@ -80,16 +80,10 @@ class EurekaLoginTest {
         try (var registry = open(trusting.with(EurekaOptions.USER, "late"))) {
             registry.register(USERS);
             server.begin();
-            eventually(() -> reason(registry).contains("GDD_EUREKA_PASSWORD"));
+            eventually(() -> lastFailures(registry.workers()).contains("GDD_EUREKA_PASSWORD"));
             server.allow("late");
             eventually(() -> isRegistered(registry));
         }
-    }
-
-    private static String reason(Registry registry) {
-        return registry.workers().stream()
-                .flatMap(each -> each.lastFailure().stream())
-                .collect(Collectors.joining());
     }
 
     private static boolean isRegistered(Registry registry) {

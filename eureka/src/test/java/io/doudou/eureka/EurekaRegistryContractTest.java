@@ -1,14 +1,16 @@
 package io.doudou.eureka;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 
-import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
@@ -121,9 +123,7 @@ class EurekaRegistryContractTest extends RegistryContract {
                 var watch = registry.watch("orders")) {
             try (var listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 registry.register(orders("http://127.0.0.1:" + listening.getLocalPort()));
-                while (watch.next().orElseThrow().isEmpty()) {
-                    // The next snapshot has the node.
-                }
+                seen(watch, found -> !found.isEmpty());
             }
             assertThat(watch.next()).contains(List.of());
         }
@@ -135,15 +135,13 @@ class EurekaRegistryContractTest extends RegistryContract {
         try (var registry = open();
                 var watch = registry.watch("orders")) {
             registry.register(orders("http://127.0.0.1:1"));
-            while (watch.next().orElseThrow().isEmpty()) {
-                // The next snapshot has the node.
-            }
+            seen(watch, found -> !found.isEmpty());
             server.close();
             assertThatThrownBy(() -> registry.lookup("orders"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(server.url());
             server.begin();
-            eventually(() -> isListed(registry));
+            eventually(despiteOutages(() -> !registry.lookup("orders").isEmpty()));
             registry.register(Service.of("orders", List.of(new Node("b", "http://a:1", Map.of()))));
             assertThat(watch.next().orElseThrow().getFirst().nodes()).hasSize(2);
         }
@@ -169,7 +167,7 @@ class EurekaRegistryContractTest extends RegistryContract {
     @ValueSource(ints = {408, 429, 503})
     void theNextServerIsAskedWhenOneIsBusy(int status) throws IOException {
         var busy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        busy.createContext("/", exchange -> respond(exchange, status));
+        busy.createContext("/", HttpHandlers.of(status, new Headers(), ""));
         busy.start();
         var both =
                 "http://127.0.0.1:%d/eureka,%s"
@@ -179,12 +177,6 @@ class EurekaRegistryContractTest extends RegistryContract {
             eventually(() -> !registry.lookup("busy" + status).isEmpty());
         } finally {
             busy.stop(0);
-        }
-    }
-
-    private static void respond(HttpExchange exchange, int status) throws IOException {
-        try (exchange) {
-            exchange.sendResponseHeaders(status, -1);
         }
     }
 
@@ -203,14 +195,6 @@ class EurekaRegistryContractTest extends RegistryContract {
 
     static List<String> anIdThatIsInvalidInTheHeartbeatUrlIsRefused() {
         return List.of("a/b", "a\\b", "\u65E5".repeat(1000));
-    }
-
-    private static boolean isListed(Registry registry) {
-        try {
-            return !registry.lookup("orders").isEmpty();
-        } catch (ServiceException away) {
-            return false;
-        }
     }
 
     private static Service orders(String address) {

@@ -1,6 +1,7 @@
 package io.doudou.kafka;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tests <a href="https://kafka.apache.org/documentation/#security_sasl_scram">SCRAM</a> logins and
@@ -40,9 +40,8 @@ class KafkaLoginsTest {
     @Test
     void usersLogInBySaltedHashes() throws Exception {
         setPassword(ScramMechanism.SCRAM_SHA_512, "a \"quoted\" \\ one");
-        var got = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(login(Login.SCRAM_SHA_512, "a \"quoted\" \\ one"))) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
+            var got = receivedSet(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             eventually(() -> got.contains("1"));
         }
@@ -59,10 +58,12 @@ class KafkaLoginsTest {
     void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
         setPassword(ScramMechanism.SCRAM_SHA_256, "right");
         var login = login(Login.SCRAM_SHA_256, "right");
-        var got = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(login);
-                var publisher = broker(settings.with(KafkaOptions.PREFIX, prefix(login)))) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
+                var publisher =
+                        broker(
+                                settings.with(
+                                        KafkaOptions.PREFIX, login.get(KafkaOptions.PREFIX)))) {
+            var got = receivedSet(broker, "orders", Terms.alone());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> got.contains("before"));
             setPassword(ScramMechanism.SCRAM_SHA_256, "another");
@@ -93,10 +94,6 @@ class KafkaLoginsTest {
 
     private Settings login(Login mechanism, String password) {
         return server.settings("shop", password).with(KafkaOptions.LOGIN, mechanism);
-    }
-
-    private static String prefix(Settings settings) {
-        return settings.get(KafkaOptions.PREFIX);
     }
 
     /** Gives the user shop a password, as an operator does. */

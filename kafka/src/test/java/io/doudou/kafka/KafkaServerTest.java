@@ -1,6 +1,10 @@
 package io.doudou.kafka;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+import static io.doudou.testkit.Messaging.publishWithin;
+import static io.doudou.testkit.Messaging.received;
+import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
-import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -64,16 +67,13 @@ class KafkaServerTest {
 
     @Test
     void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
-        var shared = ConcurrentHashMap.<String>newKeySet();
-        var alone = ConcurrentHashMap.<String>newKeySet();
         var stored = ConcurrentHashMap.<String>newKeySet();
         var some = new CountDownLatch(200);
         var isEnough = new AtomicBoolean();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
-            broker.subscribe(
-                    "orders", each -> shared.add(each.message().text()), Terms.queue("billing"));
-            broker.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", Terms.alone());
             var publishing =
                     Thread.ofVirtual().start(() -> publish(publisher, stored, some, isEnough));
             some.await();
@@ -104,7 +104,6 @@ class KafkaServerTest {
 
     @Test
     void anotherMemberGetsWhatAKilledOneHasNotAcknowledged() throws Exception {
-        var got = new LinkedBlockingQueue<String>();
         try (var broker = broker(settings)) {
             broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
             for (var text : List.of("1", "2", StuckMember.STUCK, "4")) {
@@ -119,8 +118,7 @@ class KafkaServerTest {
                 member.destroyForcibly().waitFor();
             }
             assertThat(server.committed(settings, "orders:billing")).isEqualTo(2);
-            broker.subscribe(
-                    "orders", each -> got.add(each.message().text()), Terms.queue("billing"));
+            var got = received(broker, "orders", Terms.queue("billing"));
             assertThat(List.of(got.take(), got.take())).containsExactly(StuckMember.STUCK, "4");
         }
     }
@@ -139,15 +137,15 @@ class KafkaServerTest {
             } finally {
                 server.signal("CONT");
             }
-            eventually(() -> isPublished(broker, "later"));
+            eventually(() -> isPublished(broker, "orders", "later"));
         }
     }
 
     /** Long before the 5 seconds after which the library gives up. */
     private static void assertFailsInTime(Broker broker, String topic, Class<?> failure) {
         var begin = Ticker.system().nanos();
-        var soon = CallScope.NONE.within(Duration.ofMillis(200), Ticker.system());
-        assertThatThrownBy(() -> soon.call(() -> publish(broker, topic)))
+        var soon = Duration.ofMillis(200);
+        assertThatThrownBy(() -> publishWithin(soon, broker, topic, Message.of("late")))
                 .isInstanceOf(failure)
                 .hasMessageContaining("Kafka");
         assertThat(Duration.ofNanos(Ticker.system().nanos() - begin))
@@ -155,16 +153,11 @@ class KafkaServerTest {
                 .isLessThan(Duration.ofSeconds(4));
     }
 
-    private static String publish(Broker broker, String topic) {
-        broker.publish(topic, Message.of("late"));
-        return topic;
-    }
-
     @Test
     void aMessageThatIsTooLargeForItsTopicIsRefusedAndTheNextOneIsStored() throws Exception {
         server.createTopic(settings, "orders", Map.of("max.message.bytes", "10000"));
         try (var broker = broker(settings)) {
-            var got = received(broker);
+            var got = received(broker, "orders", Terms.alone());
             assertThatThrownBy(() -> broker.publish("orders", Message.of(new byte[20_000])))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContainingAll("orders", "size");
@@ -175,17 +168,13 @@ class KafkaServerTest {
 
     @Test
     void noMessageInPartitionsThatAreAddedLaterIsLost() throws Exception {
-        var alone = ConcurrentHashMap.<String>newKeySet();
-        var shared = ConcurrentHashMap.<String>newKeySet();
-        var late = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
+            var alone = receivedSet(broker, "orders", Terms.alone());
             broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
             server.addPartitions(settings, "orders", 8);
             var first = publishWithKeys("first");
-            broker.subscribe("orders", each -> late.add(each.message().text()), Terms.alone());
-            broker.subscribe(
-                    "orders", each -> shared.add(each.message().text()), Terms.queue("billing"));
+            var late = receivedSet(broker, "orders", Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
             eventually(() -> alone.containsAll(first) && shared.containsAll(first));
             var second = publishWithKeys("second");
             eventually(() -> late.containsAll(second));
@@ -209,39 +198,27 @@ class KafkaServerTest {
     /** Publishes as many messages as before the deletion, so that the offsets repeat. */
     @Test
     void noMessageOfARecreatedTopicIsLost() throws Exception {
-        var alone = ConcurrentHashMap.<String>newKeySet();
-        var shared = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
-            broker.subscribe(
-                    "orders", each -> shared.add(each.message().text()), Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
             for (int round = 0; round < 3; round++) {
                 var text = "message " + round;
-                eventually(() -> isPublished(broker, text));
+                eventually(() -> isPublished(broker, "orders", text));
                 eventually(() -> alone.contains(text) && shared.contains(text));
                 server.renewTopic(settings, "orders");
             }
         }
     }
 
-    private static boolean isPublished(Broker broker, String text) {
-        try {
-            broker.publish("orders", Message.of(text));
-            return true;
-        } catch (ServiceException notYet) {
-            return false;
-        }
-    }
-
     @Test
     void anEncryptedLoginWorksAndAWrongPasswordEndsTheStart() throws Exception {
         try (var broker = broker(server.settings("shop", "right"))) {
-            var got = received(broker);
+            var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
         try (var broker = broker(server.settings("shop", "wrong"))) {
-            assertThatThrownBy(() -> received(broker))
+            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_KAFKA_USER")
                     .hasMessageNotContaining("wrong");
@@ -254,19 +231,13 @@ class KafkaServerTest {
     @Test
     void aUserWithoutRightsIsToldSo() {
         try (var broker = broker(server.settings("guest", "right"))) {
-            assertThatThrownBy(() -> received(broker))
+            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("lacks rights");
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("lacks rights");
         }
-    }
-
-    private static LinkedBlockingQueue<String> received(Broker broker) {
-        var got = new LinkedBlockingQueue<String>();
-        broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
-        return got;
     }
 
     private static Broker broker(Settings with) {

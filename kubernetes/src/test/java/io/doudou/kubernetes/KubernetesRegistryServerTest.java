@@ -1,6 +1,7 @@
 package io.doudou.kubernetes;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -267,9 +268,7 @@ class KubernetesRegistryServerTest {
 
     /** Reads until the service has exactly these nodes. */
     private static void until(Watch watch, String... ids) throws InterruptedException {
-        while (!ids(watch.next().orElseThrow()).equals(List.of(ids))) {
-            // Wait for the next snapshot.
-        }
+        seen(watch, found -> ids(found).equals(List.of(ids)));
     }
 
     private static Service orders(String... ids) {

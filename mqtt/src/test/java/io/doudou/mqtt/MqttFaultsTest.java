@@ -1,6 +1,8 @@
 package io.doudou.mqtt;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +33,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /** A real server that is down, refuses logins and permissions, or uses TLS. */
 @Timeout(120)
@@ -43,8 +44,7 @@ class MqttFaultsTest {
     void aSubscriptionIsMadeAgainWhenAServerReturnsThatHasForgottenIt() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true");
                 var broker = open(server.settings())) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             broker.publish("orders", Message.of("before"));
             assertThat(got.take()).isEqualTo("before");
             server.kill();
@@ -80,16 +80,7 @@ class MqttFaultsTest {
             isFree.countDown();
             server.kill();
             server.begin();
-            eventually(() -> isPublished(broker));
-        }
-    }
-
-    private static boolean isPublished(Broker broker) {
-        try {
-            broker.publish("orders", Message.of("after"));
-            return true;
-        } catch (ServiceException notYet) {
-            return false;
+            eventually(() -> isPublished(broker, "orders", "after"));
         }
     }
 
@@ -157,7 +148,7 @@ class MqttFaultsTest {
             server.kill();
             logins("secret");
             server.begin();
-            eventually(() -> isPublished(broker) && got.getCount() == 0);
+            eventually(() -> isPublished(broker, "orders", "after") && got.getCount() == 0);
         }
     }
 

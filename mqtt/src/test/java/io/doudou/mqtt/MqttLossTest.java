@@ -1,12 +1,14 @@
 package io.doudou.mqtt;
 
+import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.publishWithin;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
-import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -25,13 +27,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** No message that the broker has accepted is lost, whatever fails. */
 @Timeout(120)
 class MqttLossTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Message LATE = Message.of("late");
 
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
     private final Set<String> shared = ConcurrentHashMap.newKeySet();
@@ -52,7 +54,7 @@ class MqttLossTest {
             try (var restarted = open("127.0.0.1:" + server.port())) {
                 restarted.subscribe(
                         "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
-                eventually(() -> shared.containsAll(accepted));
+                eventually(PATIENCE, () -> shared.containsAll(accepted));
             }
         }
     }
@@ -71,14 +73,14 @@ class MqttLossTest {
             var publishing = Thread.ofVirtual().start(() -> publish(publisher, 3000));
             for (int cuts = 1; cuts <= 3; cuts++) {
                 var some = 300 * cuts;
-                eventually(() -> accepted.size() > some);
+                eventually(PATIENCE, () -> accepted.size() > some);
                 cable.cut();
             }
-            eventually(() -> accepted.size() > 1500);
+            eventually(PATIENCE, () -> accepted.size() > 1500);
             server.stop();
             server.begin();
             publishing.join();
-            eventually(() -> shared.containsAll(accepted) && alone.containsAll(accepted));
+            eventually(PATIENCE, () -> shared.containsAll(accepted) && alone.containsAll(accepted));
         }
     }
 
@@ -96,17 +98,17 @@ class MqttLossTest {
                     },
                     Terms.alone());
             var publishing = Thread.ofVirtual().start(() -> publishUntilRefused(publisher));
-            eventually(() -> accepted.size() > 50);
+            eventually(PATIENCE, () -> accepted.size() > 50);
             var saved = Set.copyOf(accepted);
             server.save();
             var before = accepted.size();
             // It responds again when it has saved everything.
-            eventually(() -> accepted.size() > before + 10);
+            eventually(PATIENCE, () -> accepted.size() > before + 10);
             server.kill();
             publishing.join();
             server.begin();
             isBack.countDown();
-            eventually(() -> alone.containsAll(saved));
+            eventually(PATIENCE, () -> alone.containsAll(saved));
         }
     }
 
@@ -140,7 +142,7 @@ class MqttLossTest {
             broker.publish("orders", Message.of("").with("Number", "last"));
             assertThat(server.log()).contains("No space left on device");
             isFull.countDown();
-            eventually(() -> alone.size() == 6);
+            eventually(PATIENCE, () -> alone.size() == 6);
         }
     }
 
@@ -184,8 +186,8 @@ class MqttLossTest {
     }
 
     private static Throwable failureSoon(Broker broker) {
-        var soon = CallScope.NONE.within(Duration.ofMillis(500), Ticker.system());
-        return assertThatThrownBy(() -> soon.call(() -> isPublished(broker)))
+        var soon = Duration.ofMillis(500);
+        return assertThatThrownBy(() -> publishWithin(soon, broker, "orders", LATE))
                 .hasMessageContaining("MQTT")
                 .actual();
     }
@@ -201,16 +203,11 @@ class MqttLossTest {
             cable.unplug();
             server.stop();
             server.begin();
-            var soon = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-            assertThatThrownBy(() -> soon.call(() -> isPublished(publisher)))
+            var soon = Duration.ofMillis(300);
+            assertThatThrownBy(() -> publishWithin(soon, publisher, "orders", LATE))
                     .isInstanceOf(Unreachable.class);
-            assertThat(isPublished(publisher)).isTrue();
+            publisher.publish("orders", LATE);
         }
-    }
-
-    private static boolean isPublished(Broker publisher) {
-        publisher.publish("orders", Message.of("late"));
-        return true;
     }
 
     /** Publishes each message until the broker has accepted it, up to a total. */
@@ -229,13 +226,5 @@ class MqttLossTest {
     private static Broker open(String address) {
         var settings = Settings.none().with(MqttOptions.ADDRESS, address);
         return new MqttBroker(settings, Ticker.system(), new Random());
-    }
-
-    private static void eventually(BooleanSupplier holds) throws InterruptedException {
-        var end = Ticker.system().nanos() + PATIENCE.toNanos();
-        while (!holds.getAsBoolean()) {
-            assertThat(Ticker.system().nanos() - end).as("patience").isNegative();
-            Ticker.system().sleep(Duration.ofMillis(10));
-        }
     }
 }

@@ -1,6 +1,12 @@
 package io.doudou.nats;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+import static io.doudou.testkit.Messaging.publishWithin;
+import static io.doudou.testkit.Messaging.received;
+import static io.doudou.testkit.Messaging.receivedSet;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
-import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -35,7 +40,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -98,10 +102,7 @@ class NatsFaultsTest {
             assertThatThrownBy(() -> caller.call("greeter", Message.of("John"), LONG))
                     .isInstanceOf(Unreachable.class);
             server.kill();
-            eventually(
-                    () ->
-                            caller.workers().stream()
-                                    .anyMatch(worker -> worker.failingSince().isPresent()));
+            eventually(() -> isFailing(caller.workers()));
             server.begin();
             var call = new FutureTask<>(() -> caller.call("greeter", Message.of("John"), LONG));
             Thread.ofVirtual().start(call);
@@ -121,10 +122,9 @@ class NatsFaultsTest {
     void subscriptionsGoOnWhenTheServerHasForgottenItsStreams(boolean isInQueue) throws Exception {
         server = NatsServer.start();
         var terms = isInQueue ? Terms.queue("billing") : Terms.alone();
-        Set<String> received = ConcurrentHashMap.newKeySet();
         try (var broker = broker(server.settings());
                 var other = broker(server.settings())) {
-            broker.subscribe("orders", each -> received.add(each.message().text()), terms);
+            var received = receivedSet(broker, "orders", terms);
             other.publish("orders", Message.of("before"));
             eventually(() -> received.contains("before"));
             server.kill();
@@ -137,14 +137,12 @@ class NatsFaultsTest {
     @Test
     void noMessageThatAServerWithoutItsDataHasTakenIsLost() throws Exception {
         server = NatsServer.start();
-        var first = ConcurrentHashMap.<String>newKeySet();
-        var second = ConcurrentHashMap.<String>newKeySet();
         var taken = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(server.settings());
                 var other = broker(server.settings());
                 var publisher = broker(server.settings())) {
-            broker.subscribe("orders", each -> first.add(each.message().text()), Terms.queue("a"));
-            other.subscribe("orders", each -> second.add(each.message().text()), Terms.alone());
+            var first = receivedSet(broker, "orders", Terms.queue("a"));
+            var second = receivedSet(other, "orders", Terms.alone());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> first.contains("before") && second.contains("before"));
             server.kill();
@@ -170,12 +168,11 @@ class NatsFaultsTest {
         var lines = "jetstream { store_dir: \"%%s\" }\nauthorization { token: %s }";
         server = NatsServer.start(lines.formatted("right"));
         var settings = server.settings().with(NatsOptions.TOKEN, "right");
-        Set<String> received = ConcurrentHashMap.newKeySet();
         try (var broker = broker(settings);
                 var other = broker(settings);
                 var transport = transport(settings);
                 var echo = transport.listen("", request -> request)) {
-            broker.subscribe("orders", each -> received.add(each.message().text()), Terms.alone());
+            var received = receivedSet(broker, "orders", Terms.alone());
             server.kill();
             server.configure(lines.formatted("other"));
             server.begin();
@@ -184,7 +181,7 @@ class NatsFaultsTest {
             server.configure(lines.formatted("right"));
             server.begin();
             eventually(() -> isHeard(other, received));
-            eventually(() -> isAnswered(transport, echo.address()));
+            awaitResponse(transport, echo.address());
         }
     }
 
@@ -204,10 +201,8 @@ class NatsFaultsTest {
         try (var connection = Nats.connect(server.url());
                 var broker = broker(server.settings())) {
             connection.jetStreamManagement().addStream(configuration.build());
-            var received = new LinkedBlockingQueue<String>();
             broker.publish("orders", Message.of("early"));
-            broker.subscribe(
-                    "orders", each -> received.add(each.message().text()), Terms.queue("billing"));
+            var received = received(broker, "orders", Terms.queue("billing"));
             assertThat(received.take()).isEqualTo("early");
         }
     }
@@ -217,11 +212,9 @@ class NatsFaultsTest {
     void aSubscriptionContinuesAfterAnUnexpectedFailure(String thread) throws Exception {
         server = NatsServer.start();
         var ticker = new FailingTicker(thread);
-        Set<String> received = ConcurrentHashMap.newKeySet();
         try (var broker = NatsBroker.open(server.settings(), ticker, new Random());
                 var other = broker(server.settings())) {
-            broker.subscribe(
-                    "orders", each -> received.add(each.message().text()), Terms.queue("billing"));
+            var received = receivedSet(broker, "orders", Terms.queue("billing"));
             var failing = Thread.ofVirtual().start(() -> fail(ticker));
             eventually(() -> isHeard(other, received) && !failing.isAlive());
             received.clear();
@@ -270,48 +263,25 @@ class NatsFaultsTest {
                     .isInstanceOf(ServiceException.class);
             server.begin();
             var began = Ticker.system().nanos();
-            eventually(() -> isAnswered(other, echo.address()));
+            awaitResponse(other, echo.address());
             assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
                     .isLessThan(Duration.ofSeconds(5));
-        }
-    }
-
-    private static boolean isAnswered(Transport transport, String address) {
-        try {
-            return transport.call(address, Message.of("3"), SHORT).text().equals("3");
-        } catch (ServiceException notYet) {
-            return false;
         }
     }
 
     @Test
     void aProgramThatSubscribesMayStartSoonerThanItsServer() throws Exception {
         server = NatsServer.prepare();
-        var received = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(impatient(server))) {
-            assertThatThrownBy(() -> within(SHORT, broker))
+            assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(server.url());
-            broker.subscribe("orders", each -> received.add(each.message().text()), Terms.alone());
-            eventually(() -> isFailing(broker, "nats-pull-orders"));
+            var received = receivedSet(broker, "orders", Terms.alone());
+            eventually(() -> isFailing(broker.workers(), "nats-pull-orders"));
             server.begin();
-            eventually(() -> isPublished(broker, "first"));
+            eventually(() -> isPublished(broker, "orders", "first"));
             eventually(() -> received.contains("first"));
-            eventually(() -> !isFailing(broker, "nats-pull-orders"));
-        }
-    }
-
-    private static boolean isFailing(Broker broker, String worker) {
-        return broker.workers().stream()
-                .anyMatch(each -> each.name().equals(worker) && each.failingSince().isPresent());
-    }
-
-    private static boolean isPublished(Broker broker, String text) {
-        try {
-            broker.publish("orders", Message.of(text));
-            return true;
-        } catch (ServiceException notYet) {
-            return false;
+            eventually(() -> !isFailing(broker.workers(), "nats-pull-orders"));
         }
     }
 
@@ -332,7 +302,7 @@ class NatsFaultsTest {
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of("" + i));
             }
-            assertThatThrownBy(() -> within(SHORT, broker))
+            assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("orders");
             may.countDown();
@@ -365,7 +335,7 @@ class NatsFaultsTest {
 
     private static boolean isFull(Broker broker, AtomicInteger taken) {
         try {
-            within(Duration.ofSeconds(2), broker, Message.of(new byte[100_000]));
+            publishWithin(Duration.ofSeconds(2), broker, "orders", Message.of(new byte[100_000]));
             taken.incrementAndGet();
             return false;
         } catch (Unreachable full) {
@@ -377,16 +347,14 @@ class NatsFaultsTest {
     @Test
     void callsToAnUnresponsiveServerTimeOutAndThenRecover() throws Exception {
         server = NatsServer.start();
-        Set<String> received = ConcurrentHashMap.newKeySet();
         try (var broker = broker(server.settings());
                 var transport = transport(server.settings());
                 var echo = transport.listen("", request -> request)) {
-            broker.subscribe("orders", each -> received.add(each.message().text()), Terms.alone());
+            var received = receivedSet(broker, "orders", Terms.alone());
             eventually(() -> isHeard(broker, received));
             server.signal("STOP");
             try {
-                assertThatThrownBy(() -> within(SHORT, broker))
-                        .isInstanceOf(ServiceException.class);
+                assertThatThrownBy(() -> publishSoon(broker)).isInstanceOf(ServiceException.class);
                 assertThatThrownBy(() -> transport.call(echo.address(), Message.of("1"), SHORT))
                         .isInstanceOf(ServiceException.class);
             } finally {
@@ -394,7 +362,7 @@ class NatsFaultsTest {
             }
             received.clear();
             eventually(() -> isHeard(broker, received));
-            eventually(() -> isAnswered(transport, echo.address()));
+            awaitResponse(transport, echo.address());
         }
     }
 
@@ -407,7 +375,7 @@ class NatsFaultsTest {
                         .with(NatsOptions.CONNECT_TIMEOUT, Duration.ofSeconds(10));
         try (var broker = broker(settings)) {
             var began = Ticker.system().nanos();
-            assertThatThrownBy(() -> within(SHORT, broker)).isInstanceOf(Unreachable.class);
+            assertThatThrownBy(() -> publishSoon(broker)).isInstanceOf(Unreachable.class);
             assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
                     .isLessThan(Duration.ofSeconds(5));
         }
@@ -495,22 +463,18 @@ class NatsFaultsTest {
         }
     }
 
+    private static void awaitResponse(Transport caller, String address) {
+        eventually(
+                despiteOutages(
+                        () -> caller.call(address, Message.of("3"), SHORT).text().equals("3")));
+    }
+
     private static Settings impatient(NatsServer server) {
         return server.settings().with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(200));
     }
 
-    private static void within(Duration limit, Broker broker) {
-        within(limit, broker, Message.of("x"));
-    }
-
-    private static void within(Duration limit, Broker broker, Message message) {
-        CallScope.NONE
-                .within(limit, Ticker.system())
-                .call(
-                        () -> {
-                            broker.publish("orders", message);
-                            return true;
-                        });
+    private static void publishSoon(Broker broker) {
+        publishWithin(SHORT, broker, "orders", Message.of("x"));
     }
 
     private static Broker broker(Settings settings) {

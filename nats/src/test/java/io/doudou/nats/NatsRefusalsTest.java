@@ -1,5 +1,7 @@
 package io.doudou.nats;
 
+import static io.doudou.testkit.Messaging.received;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /** Tests rejected messages, logins and certificates, and their error messages. */
 @Timeout(60)
@@ -45,7 +46,7 @@ class NatsRefusalsTest {
         try (var broker = broker(settings);
                 var transport = new NatsTransport(settings, Ticker.system(), new Random());
                 var echo = transport.listen("", request -> request)) {
-            var got = received(broker);
+            var got = received(broker, "orders", Terms.alone());
             var large = Message.of(new byte[100_000]);
             assertThatThrownBy(() -> broker.publish("orders", large))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -67,7 +68,7 @@ class NatsRefusalsTest {
         var user = server.settings().with(NatsOptions.USER, "shop");
         refuses(server.settings(), "GDD_NATS_USER");
         try (var broker = broker(user.with(NatsOptions.PASSWORD, "wrong"))) {
-            assertThatThrownBy(() -> received(broker))
+            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_NATS_USER");
         }
@@ -143,7 +144,7 @@ class NatsRefusalsTest {
 
     private static void works(Settings settings) throws InterruptedException {
         try (var broker = broker(settings)) {
-            var got = received(broker);
+            var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
@@ -162,12 +163,6 @@ class NatsRefusalsTest {
             assertThat(heard).hasMessageContaining(reason);
             return heard;
         }
-    }
-
-    private static LinkedBlockingQueue<String> received(Broker broker) {
-        var got = new LinkedBlockingQueue<String>();
-        broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
-        return got;
     }
 
     private static Broker broker(Settings settings) {

@@ -1,6 +1,8 @@
 package io.doudou.pubsub;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.received;
+import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,8 +68,7 @@ class PubsubFaultsTest {
     void aSubscriptionIsMadeAgainWhenAServerReturnsThatHasForgottenIt() throws Exception {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings().with(PubsubOptions.TIMEOUT, AWAY))) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             publishUntilReceived(broker, "before", got);
             server.kill();
             assertThatThrownBy(() -> broker.publish("orders", Message.of("lost")))
@@ -111,8 +113,7 @@ class PubsubFaultsTest {
     void eachOfManyPublishersGetsTheResultOfItsOwnMessage() throws Exception {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings())) {
-            var got = ConcurrentHashMap.<String>newKeySet();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = receivedSet(broker, "orders", Terms.queue("a"));
             var accepted = ConcurrentHashMap.<String>newKeySet();
             var refused = ConcurrentHashMap.<String>newKeySet();
             try (var publishers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -160,8 +161,7 @@ class PubsubFaultsTest {
                 var broker = open(server.settings());
                 var other = requests(server);
                 var log = new LogLines(SharedSubscription.class)) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("scans", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "scans", Terms.queue("a"));
             var body = ByteString.copyFrom(new byte[Message.BODY_BYTES_MAX + 1]);
             var large = PubsubMessage.newBuilder().setData(body).build();
             other.publish("projects/doudou/topics/scans", List.of(large), AMPLE);
@@ -195,8 +195,7 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings());
                 var operator = requests(server)) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             publishUntilReceived(broker, "before", got);
             operator.unsubscribe("projects/doudou/subscriptions/orders+a");
             publishUntilReceived(broker, "after", got);
@@ -208,8 +207,7 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings().with(PubsubOptions.LEASE, LEASE));
                 var operator = operator(server)) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             publishUntilReceived(broker, "before", got);
             operator.deleteTopic("projects/doudou/topics/orders");
             publishUntilReceived(broker, "after", got);
@@ -232,8 +230,8 @@ class PubsubFaultsTest {
         return new Requests(connections, Duration.ofSeconds(5), Ticker.system());
     }
 
-    private static void publishUntilReceived(
-            Broker broker, String text, LinkedBlockingQueue<String> got) throws Exception {
+    private static void publishUntilReceived(Broker broker, String text, BlockingQueue<String> got)
+            throws Exception {
         while (!text.equals(got.poll())) {
             try {
                 broker.publish("orders", Message.of(text));

@@ -1,6 +1,9 @@
 package io.doudou.pubsub;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.received;
+import static io.doudou.testkit.Messaging.receivedSet;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,9 +39,7 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * Encrypted connections and the login of a <a
@@ -112,9 +113,8 @@ class PubsubLoginTest {
 
     @Test
     void messagesFlowOverTlsWithTheLoginOfAnAccount() throws Exception {
-        var got = ConcurrentHashMap.<String>newKeySet();
         try (var broker = open(settings)) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = receivedSet(broker, "orders", Terms.queue("a"));
             broker.publish("orders", Message.of("1"));
             eventually(() -> got.contains("1"));
         }
@@ -137,10 +137,9 @@ class PubsubLoginTest {
     @Test
     void aRefusedStreamIsLoggedOnceWithItsReasonAndOpenedAgainAfterPauses() throws Exception {
         proxy.refuse(Status.PERMISSION_DENIED, "StreamingPull");
-        var got = new LinkedBlockingQueue<String>();
         try (var log = new LogLines(Reception.class);
                 var broker = open(settings)) {
-            broker.subscribe("refunds", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "refunds", Terms.queue("a"));
             var times = proxy.refused("StreamingPull");
             eventually(() -> times.size() >= 5);
             assertThat(Duration.ofNanos(times.get(4) - times.get(0)))
@@ -152,21 +151,19 @@ class PubsubLoginTest {
             broker.publish("refunds", Message.of("1"));
             proxy.allowAll();
             assertThat(got.take()).isEqualTo("1");
-            eventually(() -> !isFailing(broker));
+            eventually(() -> !isFailing(broker.workers()));
         }
     }
 
     @Test
     void aDeadLetterIsPublishedAgainUntilThatSucceeds() throws Exception {
-        var dead = ConcurrentHashMap.<String>newKeySet();
         Receiver failing =
                 _ -> {
                     proxy.refuse(Status.PERMISSION_DENIED, "Publish");
                     throw new IllegalStateException("on purpose");
                 };
         try (var broker = open(settings)) {
-            broker.subscribe(
-                    "orders.dead", each -> dead.add(each.message().text()), Terms.queue("a"));
+            var dead = receivedSet(broker, "orders.dead", Terms.queue("a"));
             broker.subscribe("orders", failing, Terms.queue("a").attempts(1));
             broker.publish("orders", Message.of("1"));
             eventually(() -> !proxy.refused("Publish").isEmpty());
@@ -175,15 +172,10 @@ class PubsubLoginTest {
         }
     }
 
-    private static boolean isFailing(Broker broker) {
-        return broker.workers().stream().anyMatch(each -> each.failingSince().isPresent());
-    }
-
     @Test
     void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
-        var got = new LinkedBlockingQueue<String>();
         try (var broker = open(settings)) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             proxy.refuse(Status.UNAUTHENTICATED, "CreateSubscription", "StreamingPull");
             emulator.toggle();
             emulator.toggle();
@@ -198,9 +190,8 @@ class PubsubLoginTest {
     @Test
     void requestsAndStreamsAreRepeatedWhileAQuotaIsExhausted() throws Exception {
         proxy.refuse(Status.RESOURCE_EXHAUSTED, "Publish", "StreamingPull");
-        var got = new LinkedBlockingQueue<String>();
         try (var broker = open(settings.with(PubsubOptions.TIMEOUT, Duration.ofMinutes(1)))) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("a"));
+            var got = received(broker, "orders", Terms.queue("a"));
             var published = new FutureTask<>(() -> broker.publish("orders", Message.of("1")), true);
             Thread.ofVirtual().start(published);
             eventually(() -> proxy.refused("Publish").size() > 1);

@@ -1,6 +1,8 @@
 package io.doudou.rabbitmq;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.receivedSet;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +14,6 @@ import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
-import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Conversation;
 import io.doudou.transport.Transport;
@@ -47,38 +48,32 @@ class RabbitmqAwayTest {
      */
     @Test
     void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
-        var shared = ConcurrentHashMap.<String>newKeySet();
-        var alone = ConcurrentHashMap.<String>newKeySet();
         var stored = ConcurrentHashMap.<String>newKeySet();
         var some = new CountDownLatch(200);
         var isEnough = new AtomicBoolean();
         try (var broker = broker();
                 var publisher = broker()) {
-            broker.subscribe(
-                    "orders", each -> shared.add(each.message().text()), Terms.queue("billing"));
-            broker.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", Terms.alone());
             broker.subscribe("orders", _ -> {}, Terms.queue("archive")).close();
             server.saveQueues();
             var publishing =
                     Thread.ofVirtual().start(() -> publish(publisher, stored, some, isEnough));
             some.await();
             server.kill();
-            eventually(() -> isHindered(broker));
+            eventually(() -> isFailing(broker.workers()));
             // A subscription made during the outage starts when the server is back.
-            var late = ConcurrentHashMap.<String>newKeySet();
-            broker.subscribe("orders", each -> late.add(each.message().text()), Terms.alone());
+            var late = receivedSet(broker, "orders", Terms.alone());
             server.begin();
             var before = stored.size();
             eventually(() -> stored.size() > before + 100 && !late.isEmpty());
             isEnough.set(true);
             publishing.join();
             eventually(() -> shared.containsAll(stored) && alone.containsAll(stored));
-            var kept = ConcurrentHashMap.<String>newKeySet();
-            broker.subscribe(
-                    "orders", each -> kept.add(each.message().text()), Terms.queue("archive"));
+            var kept = receivedSet(broker, "orders", Terms.queue("archive"));
             eventually(() -> kept.containsAll(stored));
             assertThat(broker.workers()).allMatch(each -> each.restarts() == 0);
-            eventually(() -> !isHindered(broker));
+            eventually(() -> !isFailing(broker.workers()));
         }
     }
 
@@ -134,12 +129,6 @@ class RabbitmqAwayTest {
         return new RabbitmqTransport(settings, Ticker.system(), new Random());
     }
 
-    private static boolean isHindered(Broker broker) {
-        return broker.workers().stream()
-                .map(WorkerStatus::failingSince)
-                .anyMatch(since -> since.isPresent());
-    }
-
     /** Publishes each message until the broker has stored it. */
     private static void publish(
             Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean isEnough) {
@@ -156,11 +145,9 @@ class RabbitmqAwayTest {
 
     @Test
     void aSubscriptionWhoseQueueWasDeletedGetsAnotherOne() throws Exception {
-        var got = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker();
                 var other = server.connect()) {
-            broker.subscribe(
-                    "orders", each -> got.add(each.message().text()), Terms.queue("billing"));
+            var got = receivedSet(broker, "orders", Terms.queue("billing"));
             broker.publish("orders", Message.of("before"));
             eventually(() -> got.contains("before"));
             var queue = settings.get(RabbitmqOptions.EXCHANGE) + ":orders:billing";
@@ -192,16 +179,13 @@ class RabbitmqAwayTest {
 
     /** Publishers and subscribers are processes of their own, of which any may be back first. */
     private void noneIsLostAfter(Disaster disaster) throws Exception {
-        var shared = ConcurrentHashMap.<String>newKeySet();
-        var alone = ConcurrentHashMap.<String>newKeySet();
         var stored = ConcurrentHashMap.<String>newKeySet();
         var isEnough = new AtomicBoolean();
         try (var broker = broker();
                 var other = broker();
                 var publisher = broker()) {
-            broker.subscribe(
-                    "orders", each -> shared.add(each.message().text()), Terms.queue("billing"));
-            other.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(other, "orders", Terms.alone());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> shared.contains("before") && alone.contains("before"));
             disaster.happen();
@@ -231,10 +215,9 @@ class RabbitmqAwayTest {
         var clerk =
                 settings.with(RabbitmqOptions.USER, "clerk")
                         .with(RabbitmqOptions.PASSWORD, "right");
-        var got = ConcurrentHashMap.<String>newKeySet();
         try (var broker = new RabbitmqBroker(clerk, Ticker.system(), new Random());
                 var publisher = broker()) {
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
+            var got = receivedSet(broker, "orders", Terms.alone());
             server.control("change_password", "clerk", "another");
             server.control("close_all_connections", "--vhost", "/", "the password was changed");
             eventually(() -> broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD"));

@@ -1,6 +1,8 @@
 package io.doudou.rabbitmq;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.publishWithin;
+import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +11,6 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
-import io.doudou.call.CallScope;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -48,11 +49,11 @@ class RabbitmqRefusalsTest {
     void aRefusedLoginEndsTheStartAndSaysWhy(String address, String reason) {
         var refused = settings.with(RabbitmqOptions.ADDRESS, address.formatted(server.address()));
         try (var broker = broker(refused)) {
-            assertThatThrownBy(() -> received(broker, "orders"))
+            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll(reason, server.address())
                     .hasMessageNotContaining("wrong");
-            assertThatThrownBy(() -> publishWithin(SHORT, broker, "orders"))
+            assertThatThrownBy(() -> publishSoon(broker, "orders"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(reason);
         }
@@ -76,8 +77,8 @@ class RabbitmqRefusalsTest {
     void aUserWithoutRightsToWriteIsToldSo() throws Exception {
         try (var owner = broker(settings);
                 var reader = broker(as("reader", settings))) {
-            received(owner, "orders");
-            assertThatThrownBy(() -> publishWithin(SHORT, reader, "orders"))
+            received(owner, "orders", Terms.alone());
+            assertThatThrownBy(() -> publishSoon(reader, "orders"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("refuses this", "set_permissions");
         }
@@ -89,7 +90,7 @@ class RabbitmqRefusalsTest {
         var clerks = settings.with(RabbitmqOptions.EXCHANGE, "clerks");
         try (var owner = broker(clerks);
                 var clerk = broker(as("clerk", clerks))) {
-            var got = received(owner, "orders");
+            var got = received(owner, "orders", Terms.alone());
             var others =
                     Thread.ofVirtual()
                             .start(
@@ -99,7 +100,7 @@ class RabbitmqRefusalsTest {
                                         }
                                     });
             for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(() -> publishWithin(SHORT, clerk, "salaries"))
+                assertThatThrownBy(() -> publishSoon(clerk, "salaries"))
                         .isInstanceOf(Unreachable.class)
                         .hasMessageContaining("salaries");
             }
@@ -129,7 +130,7 @@ class RabbitmqRefusalsTest {
     @Test
     void headersThatDoNotFitAreRefusedAndTheNextMessageIsStored() throws Exception {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders");
+            var got = received(broker, "orders", Terms.alone());
             var long64k = "\u20ac".repeat(60_000);
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1").with("A", long64k)))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -143,18 +144,18 @@ class RabbitmqRefusalsTest {
     @Test
     void aServerThatIsShortOfDiskSaysSoToPublishersAndGoesOnLater() throws Exception {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders");
+            var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("before"));
             server.control("set_disk_free_limit", "1000000GB");
             assertThatThrownBy(
                             () -> {
                                 while (true) {
-                                    publishWithin(SHORT, broker, "orders");
+                                    publishSoon(broker, "orders");
                                 }
                             })
                     .isInstanceOf(Unknown.class)
                     .hasMessageContainingAll("blocks all publishers", "disk");
-            assertThatThrownBy(() -> publishWithin(SHORT, broker, "orders"))
+            assertThatThrownBy(() -> publishSoon(broker, "orders"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("blocks all publishers", "disk");
             server.control("set_disk_free_limit", "1MB");
@@ -191,7 +192,7 @@ class RabbitmqRefusalsTest {
     void aForeignMessageThatIsTooLargeGoesToTheDeadLetters() throws Exception {
         try (var broker = broker(settings);
                 var other = server.connect()) {
-            var got = received(broker, "orders");
+            var got = received(broker, "orders", Terms.alone());
             var exchange = settings.get(RabbitmqOptions.EXCHANGE);
             var channel = other.createChannel();
             var dead = channel.queueDeclare().getQueue();
@@ -208,12 +209,12 @@ class RabbitmqRefusalsTest {
         var encrypted = settings.with(RabbitmqOptions.ADDRESS, server.encryptedAddress());
         var trusted = encrypted.with(RabbitmqOptions.TRUST, server.certificate().toString());
         try (var broker = broker(trusted)) {
-            var got = received(broker, "orders");
+            var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
         try (var broker = broker(encrypted)) {
-            assertThatThrownBy(() -> received(broker, "orders"))
+            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_RABBITMQ_TRUST");
         }
@@ -223,20 +224,8 @@ class RabbitmqRefusalsTest {
         return with.with(RabbitmqOptions.ADDRESS, user + ":right@" + server.address());
     }
 
-    private static void publishWithin(Duration limit, Broker broker, String topic) {
-        CallScope.NONE
-                .within(limit, Ticker.system())
-                .call(
-                        () -> {
-                            broker.publish(topic, Message.of("more"));
-                            return topic;
-                        });
-    }
-
-    private static LinkedBlockingQueue<String> received(Broker broker, String topic) {
-        var got = new LinkedBlockingQueue<String>();
-        broker.subscribe(topic, each -> got.add(each.message().text()), Terms.alone());
-        return got;
+    private static void publishSoon(Broker broker, String topic) {
+        publishWithin(SHORT, broker, topic, Message.of("more"));
     }
 
     private static Broker broker(Settings with) {

@@ -1,11 +1,11 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
@@ -35,6 +35,7 @@ import java.util.SplittableRandom;
 class AwayTest {
 
     private static final Duration BACK = Duration.ofSeconds(5);
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     @ParameterizedTest
     @EnumSource
@@ -58,7 +59,7 @@ class AwayTest {
     @Test
     void nodesAreKeptForAGracePeriodAfterTheServerLostItsData() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = registry(server.settings().with(RedisOptions.REFRESH, second()), 1)) {
+                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
             here.register(service("users", "a"));
             server.ask("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             eventually(BACK, () -> ids(here).size() == 2);
@@ -81,7 +82,7 @@ class AwayTest {
                 assertThat(here.watch("users").next().orElseThrow()).isNotEmpty();
                 server.restart();
                 eventually(BACK, () -> server.ask("HLEN", "gosd").number() == 1);
-                eventually(BACK, () -> isFound(here));
+                eventually(BACK, despiteOutages(() -> ids(here).size() == 1));
             }
         }
     }
@@ -173,7 +174,7 @@ class AwayTest {
             CrashedNode.leave(settings, "users-20160315122936.5", "http://127.0.0.1:1");
             server.ask("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             assertThat(server.ask("HLEN", "gosd").number()).isEqualTo(2);
-            try (var here = registry(settings.with(RedisOptions.REFRESH, second()), 1)) {
+            try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
                 eventually(BACK, () -> ids(here).equals(List.of("users-20160315122936.6")));
                 // HGETALL, as in gosd: HLEN still counts fields that have just expired.
                 assertThat(server.ask("HGETALL", "gosd").list()).hasSize(2);
@@ -184,7 +185,7 @@ class AwayTest {
     @Test
     void anEntryThatAnotherProgramDeletesIsWrittenAgain() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = registry(server.settings().with(RedisOptions.REFRESH, second()), 1)) {
+                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
             here.register(service("users", "a"));
             server.ask("DEL", "gosd");
             eventually(BACK, () -> server.ask("HLEN", "gosd").number() == 1);
@@ -197,18 +198,6 @@ class AwayTest {
 
     static Service service(String name, String id) {
         return Service.of(name, List.of(new Node(id, "http://127.0.0.1:6060/" + id, Map.of())));
-    }
-
-    private static boolean isFound(Registry registry) {
-        try {
-            return ids(registry).size() == 1;
-        } catch (ServiceException notYet) {
-            return false;
-        }
-    }
-
-    private static Duration second() {
-        return Duration.ofSeconds(1);
     }
 
     private static double attempts(Registry registry) {

@@ -1,13 +1,15 @@
 package io.doudou.redis;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+import static io.doudou.testkit.Messaging.received;
+import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
-import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
@@ -50,12 +52,13 @@ class BrokerAwayTest {
         try (var server = RedisServer.startDurable();
                 var here = broker(server.settings(), 1);
                 var there = broker(server.settings(), 2)) {
-            var alone = ConcurrentHashMap.<String>newKeySet();
+            var alone = receivedSet(here, "orders", Terms.alone());
             var shared = ConcurrentHashMap.<String>newKeySet();
-            here.subscribe("orders", delivery -> alone.add(text(delivery)), Terms.alone());
             for (int i = 0; i < 2; i++) {
                 here.subscribe(
-                        "orders", delivery -> shared.add(text(delivery)), Terms.queue("billing"));
+                        "orders",
+                        each -> shared.add(each.message().text()),
+                        Terms.queue("billing"));
             }
             var half = new CountDownLatch(1);
             var publishing = Thread.ofVirtual().start(() -> publishAll(there, 600, half));
@@ -72,8 +75,7 @@ class BrokerAwayTest {
         try (var server = RedisServer.start(RedisServer.REDIS);
                 var here = broker(server.settings(), 1);
                 var there = broker(server.settings(), 2)) {
-            var got = ConcurrentHashMap.<String>newKeySet();
-            here.subscribe("orders", delivery -> got.add(text(delivery)), Terms.queue("billing"));
+            var got = receivedSet(here, "orders", Terms.queue("billing"));
             there.publish("orders", Message.of("before"));
             eventually(SOON, () -> got.contains("before"));
             server.kill();
@@ -282,9 +284,7 @@ class BrokerAwayTest {
     }
 
     private static BlockingQueue<String> subscribed(Broker broker) {
-        var got = new LinkedBlockingQueue<String>();
-        broker.subscribe("orders", delivery -> got.add(text(delivery)), Terms.queue("billing"));
-        return got;
+        return received(broker, "orders", Terms.queue("billing"));
     }
 
     private static boolean isHeard(Broker broker, BlockingQueue<String> got) {
@@ -295,38 +295,16 @@ class BrokerAwayTest {
     /** Publishes each message until the broker has stored it. */
     private static void publishAll(Broker broker, int count, CountDownLatch half) {
         for (int i = 0; i < count; i++) {
-            while (!isPublished(broker, "" + i)) {
-                pause();
-            }
+            var text = "" + i;
+            eventually(() -> isPublished(broker, "orders", text));
             if (i == count / 3) {
                 half.countDown();
             }
         }
     }
 
-    private static boolean isPublished(Broker broker, String text) {
-        try {
-            broker.publish("orders", Message.of(text));
-            return true;
-        } catch (ServiceException again) {
-            return false;
-        }
-    }
-
-    private static void pause() {
-        try {
-            Ticker.system().sleep(Duration.ofMillis(10));
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException(stopped);
-        }
-    }
-
     private static long length(RedisServer server) {
         return server.ask("XLEN", "doudou:topic:orders").number();
-    }
-
-    private static String text(Delivery delivery) {
-        return delivery.message().text();
     }
 
     /** Joins a queue, takes its messages, and is never heard of again. */

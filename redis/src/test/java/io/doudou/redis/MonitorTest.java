@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.seen;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.option.Settings;
@@ -76,9 +78,7 @@ class MonitorTest {
                 var watch = registry.watch("users")) {
             registry.register(users);
             registry.lookup("users");
-            while (watch.next().orElseThrow().isEmpty()) {
-                // Waits for the snapshot that has the node.
-            }
+            seen(watch, found -> !found.isEmpty());
             registry.deregister(users);
             registry.register(users);
         }

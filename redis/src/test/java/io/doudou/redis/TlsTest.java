@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Messaging.received;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /** Tests TLS connections and certificate verification. */
 @Timeout(60)
@@ -38,8 +39,7 @@ class TlsTest {
                 var broker = new RedisBroker(settings, Ticker.system(), new Random(2))) {
             registry.register(AwayTest.service("users", "a"));
             assertThat(AwayTest.ids(registry)).containsExactly("a");
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe("orders", each -> got.add(each.message().text()), Terms.alone());
+            var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }

@@ -1,6 +1,9 @@
 package io.doudou.redis;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+import static io.doudou.testkit.Messaging.receivedSet;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +19,6 @@ import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.stream.TopicStream;
 import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Server;
-import io.doudou.task.WorkerStatus;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.time.Ticker;
 
@@ -25,11 +27,9 @@ import org.junit.jupiter.api.Timeout;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Tests a reachable server that for a while refuses logins, is slow, or is out of memory. */
 @Timeout(90)
@@ -61,11 +61,6 @@ class TroubledServerTest {
                 eventually(SOON, () -> !isFailing(here.workers()));
             }
         }
-    }
-
-    /** Whether metrics and health report a failing worker. */
-    private static boolean isFailing(List<WorkerStatus> workers) {
-        return workers.stream().anyMatch(each -> each.failingSince().isPresent());
     }
 
     @Test
@@ -163,9 +158,7 @@ class TroubledServerTest {
     }
 
     private static Set<String> subscribed(Broker broker) {
-        var got = ConcurrentHashMap.<String>newKeySet();
-        broker.subscribe("orders", each -> got.add(each.message().text()), Terms.queue("billing"));
-        return got;
+        return receivedSet(broker, "orders", Terms.queue("billing"));
     }
 
     /** A connection that breaks at that moment says nothing of the login. */
@@ -179,11 +172,6 @@ class TroubledServerTest {
     }
 
     private static boolean isHeard(Broker broker, Set<String> got) {
-        try {
-            broker.publish("orders", Message.of("again"));
-        } catch (ServiceException notYet) {
-            return false;
-        }
-        return got.contains("again");
+        return isPublished(broker, "orders", "again") && got.contains("again");
     }
 }

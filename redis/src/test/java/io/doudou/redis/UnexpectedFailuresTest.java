@@ -1,6 +1,7 @@
 package io.doudou.redis;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.LinkedBlockingQueue;
 
 /** Background tasks report an unexpected exception, and continue. */
 @Timeout(60)
@@ -29,9 +29,7 @@ class UnexpectedFailuresTest {
         var ticker = new FailingTicker("doudou-redis-subscription");
         try (var server = RedisServer.start(RedisServer.REDIS);
                 var broker = new RedisBroker(server.settings(), ticker, new Random(1))) {
-            var got = new LinkedBlockingQueue<String>();
-            broker.subscribe(
-                    "orders", each -> got.add(each.message().text()), Terms.queue("billing"));
+            var got = received(broker, "orders", Terms.queue("billing"));
             ticker.fail();
             broker.publish("orders", Message.of("after"));
             assertThat(got.take()).isEqualTo("after");

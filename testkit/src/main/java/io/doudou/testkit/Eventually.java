@@ -2,6 +2,7 @@ package io.doudou.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.fault.ServiceException;
 import io.doudou.registry.Service;
 import io.doudou.registry.Watch;
 import io.doudou.time.Ticker;
@@ -45,6 +46,17 @@ public final class Eventually {
                 throw new AssertionError("interrupted while waiting", stopped);
             }
         }
+    }
+
+    /** Wraps a condition so that a {@link ServiceException} means "not yet". */
+    public static <X extends Exception> Condition<X> despiteOutages(Condition<X> condition) {
+        return () -> {
+            try {
+                return condition.holds();
+            } catch (ServiceException notYet) {
+                return false;
+            }
+        };
     }
 
     /** Waits for a registry snapshot with this total number of nodes, and returns it. */

@@ -1,6 +1,7 @@
 package io.doudou.zookeeper;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.WorkerStatuses.lastFailures;
 import static io.doudou.zookeeper.ZooKeeperFaultsTest.count;
 import static io.doudou.zookeeper.ZooKeeperFaultsTest.open;
 import static io.doudou.zookeeper.ZooKeeperFaultsTest.service;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
-import io.doudou.registry.Registry;
 
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /** A real server whose operator has to do something before it takes registrations. */
 @Timeout(180)
@@ -36,7 +35,7 @@ class ZooKeeperAwayTest {
                 var registry = open(login(server, "secret"))) {
             registry.register(service("a"));
             server.begin("-Dzookeeper.DigestAuthenticationProvider.enabled=false");
-            eventually(() -> reason(registry).contains("GDD_ZOOKEEPER_PASSWORD"));
+            eventually(() -> lastFailures(registry.workers()).contains("GDD_ZOOKEEPER_PASSWORD"));
             server.kill();
             server.begin();
             eventually(() -> count(registry) == 1);
@@ -53,7 +52,10 @@ class ZooKeeperAwayTest {
                 try (var registry = open(login(server, "secret"))) {
                     registry.register(service("a"));
                     server.begin();
-                    eventually(() -> reason(registry).contains("GDD_ZOOKEEPER_PASSWORD"));
+                    eventually(
+                            () ->
+                                    lastFailures(registry.workers())
+                                            .contains("GDD_ZOOKEEPER_PASSWORD"));
                     eventually(() -> isOpenedToAll(admin));
                     eventually(() -> count(registry) == 1);
                 }
@@ -82,7 +84,8 @@ class ZooKeeperAwayTest {
                 eventually(() -> count(registry) == 1);
                 fill(server.settings());
                 registry.register(service("b"));
-                assertThat(reason(registry)).contains("ZooKeeper at 127.0.0.1", "a disk is full");
+                assertThat(lastFailures(registry.workers()))
+                        .contains("ZooKeeper at 127.0.0.1", "a disk is full");
                 disk.resize(10 * DISK_MEGABYTES);
                 server.kill();
                 server.begin();
@@ -108,12 +111,5 @@ class ZooKeeperAwayTest {
         return server.settings()
                 .with(ZooKeeperOptions.USER, "shop")
                 .with(ZooKeeperOptions.PASSWORD, password);
-    }
-
-    /** Why registrations cannot be renewed. */
-    private static String reason(Registry registry) {
-        return registry.workers().stream()
-                .flatMap(each -> each.lastFailure().stream())
-                .collect(Collectors.joining());
     }
 }
