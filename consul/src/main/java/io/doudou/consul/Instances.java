@@ -11,7 +11,6 @@ import io.doudou.registry.Service;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,27 +101,17 @@ final class Instances {
             throw new Malformed(
                     "Consul sent an invalid response about " + name + ": " + problems.list());
         }
-        var versions = new LinkedHashMap<String, Service>();
+        var healthy = new ArrayList<Service>();
         var silent = new HashSet<String>();
         for (var entry : entries) {
             var instance = entry.instance();
             if (instance.name().equals(name) && !entry.isCritical()) {
-                add(service(entry), versions);
+                healthy.add(service(entry));
             } else if (instance.name().equals(name) && entry.isSilent()) {
                 silent.add(Registration.nodeId(instance.id(), name));
             }
         }
-        return new Found(List.copyOf(versions.values()), silent);
-    }
-
-    private static void add(Service one, Map<String, Service> versions) {
-        var nodes = new ArrayList<Node>();
-        var before = versions.get(one.version());
-        if (before != null) {
-            nodes.addAll(before.nodes());
-        }
-        nodes.addAll(one.nodes());
-        versions.put(one.version(), (before == null ? one : before).withNodes(nodes));
+        return new Found(MicroForm.restored(healthy), silent);
     }
 
     private static Service service(Entry entry) {
@@ -132,13 +121,8 @@ final class Instances {
         var host = instance.address().isEmpty() ? entry.machine() : instance.address();
         var id = Registration.nodeId(instance.id(), instance.name());
         var node = new Node(id, address(host, instance.port()), metadata);
-        return MicroForm.restored(
-                new Service(
-                        instance.name(),
-                        tags.version(),
-                        Map.of(),
-                        tags.endpoints(),
-                        List.of(node)));
+        return new Service(
+                instance.name(), tags.version(), Map.of(), tags.endpoints(), List.of(node));
     }
 
     private static String address(String host, int port) {

@@ -11,16 +11,18 @@ import io.doudou.fault.Problems;
 import io.doudou.registry.Endpoint;
 import io.doudou.registry.EndpointJson;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.DataFormatException;
-import java.util.zip.Deflater;
-import java.util.zip.Inflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The tags in which go-micro stores a service in Consul: {@code t-} for a pair of metadata, {@code
@@ -35,7 +37,6 @@ record Tags(String version, List<Endpoint> endpoints, Map<String, String> metada
     /** The largest decompressed text of a tag. */
     private static final int TEXT_BYTES_MAX = 1 << 20;
 
-    private static final int BUFFER_BYTES = 1024;
     private static final char COMPRESSED = '-';
     private static final char PLAIN = '=';
 
@@ -106,40 +107,23 @@ record Tags(String version, List<Endpoint> endpoints, Map<String, String> metada
     }
 
     private static String compressed(byte[] text) {
-        var deflater = new Deflater();
-        try {
-            deflater.setInput(text);
-            deflater.finish();
-            var out = new ByteArrayOutputStream();
-            var buffer = new byte[BUFFER_BYTES];
-            while (!deflater.finished()) {
-                out.write(buffer, 0, deflater.deflate(buffer));
-            }
-            return HexFormat.of().formatHex(out.toByteArray());
-        } finally {
-            deflater.end();
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(bytes)) {
+            out.write(text);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
+        return HexFormat.of().formatHex(bytes.toByteArray());
     }
 
     /** Empty when the text is not compressed data, or too large. */
     private static Optional<byte[]> decompressed(String hex) {
-        var inflater = new Inflater();
-        try {
-            inflater.setInput(HexFormat.of().parseHex(hex));
-            var out = new ByteArrayOutputStream();
-            var buffer = new byte[BUFFER_BYTES];
-            while (!inflater.finished()) {
-                int count = inflater.inflate(buffer);
-                out.write(buffer, 0, count);
-                if ((count == 0 && !inflater.finished()) || out.size() > TEXT_BYTES_MAX) {
-                    return Optional.empty();
-                }
-            }
-            return Optional.of(out.toByteArray());
-        } catch (DataFormatException | IllegalArgumentException senseless) {
+        try (var in =
+                new InflaterInputStream(new ByteArrayInputStream(HexFormat.of().parseHex(hex)))) {
+            var text = in.readNBytes(TEXT_BYTES_MAX + 1);
+            return text.length > TEXT_BYTES_MAX ? Optional.empty() : Optional.of(text);
+        } catch (IOException | IllegalArgumentException senseless) {
             return Optional.empty();
-        } finally {
-            inflater.end();
         }
     }
 }

@@ -124,7 +124,7 @@ final class BidiStreams implements AutoCloseable {
         } catch (ServiceException | IllegalStateException away) {
             LOG.log(
                     Level.DEBUG,
-                    "the other side of a stream could not be told that it has ended: {0}",
+                    "the other side of a stream could not be told that it has ended",
                     away);
         }
     }

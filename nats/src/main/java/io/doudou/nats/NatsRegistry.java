@@ -5,6 +5,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.registry.MicroForm;
+import io.doudou.registry.MicroJson;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /*
  * How nodes are found
@@ -254,15 +256,14 @@ public final class NatsRegistry implements Registry {
         ask(connection, responses, ServiceJson.query(known.name));
     }
 
-    /** The time of the last response. */
-    private interface Heard {
-        long nanos();
-    }
-
-    /** Waits until no more responses follow, or for the whole time limit when there are none. */
-    private void await(long began, Heard heard) {
+    /**
+     * Waits until no more responses follow, or for the whole time limit when there are none.
+     *
+     * @param heard the time of the last response
+     */
+    private void await(long began, LongSupplier heard) {
         while (!closed) {
-            var last = heard.nanos();
+            var last = heard.getAsLong();
             var whole = began + responseWait.toNanos();
             var isAnswered = last - began >= 0;
             var end = isAnswered ? Math.min(whole, last + QUIET.toNanos()) : whole;
@@ -390,12 +391,11 @@ public final class NatsRegistry implements Registry {
             ServiceJson.readSaying(message.getData())
                     .ifPresent(saying -> changed(saying, home(message)));
         } else if (subject.equals(lists)) {
-            ServiceJson.readService(message.getData())
+            MicroJson.read(message.getData())
                     .ifPresent(
                             service -> listings.values().forEach(each -> each.add(service.name())));
         } else {
-            ServiceJson.readService(message.getData())
-                    .ifPresent(service -> present(service, home(message)));
+            MicroJson.read(message.getData()).ifPresent(service -> present(service, home(message)));
         }
     }
 
@@ -430,7 +430,7 @@ public final class NatsRegistry implements Registry {
             if (asked.action().equals(ServiceJson.LIST)
                     || (asked.action().equals(ServiceJson.GET)
                             && asked.service().name().equals(service.name()))) {
-                link.connection().publish(to, responses, ServiceJson.write(service));
+                link.connection().publish(to, responses, MicroJson.write(service));
             }
         }
     }

@@ -45,10 +45,6 @@ final class ServiceJson {
     /** A change or a query. */
     record Saying(String action, Service service) {}
 
-    static byte[] write(Service service) {
-        return MicroJson.write(service);
-    }
-
     static byte[] write(String action, Service service) {
         return JsonWriter.write(SAYINGS, new Saying(action, service));
     }
@@ -61,11 +57,6 @@ final class ServiceJson {
     /** A query for all services. */
     static byte[] query() {
         return ("{\"Action\":\"" + LIST + "\",\"Service\":null}").getBytes(UTF_8);
-    }
-
-    /** Empty when the JSON is invalid. */
-    static Optional<Service> readService(byte[] json) {
-        return MicroJson.read(json);
     }
 
     /** Empty when the JSON is invalid. */

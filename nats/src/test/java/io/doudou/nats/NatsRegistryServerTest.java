@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
+import io.doudou.registry.MicroJson;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
@@ -161,7 +162,7 @@ class NatsRegistryServerTest {
             var first = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(first);
             var orders = Service.of("orders", List.of(node("orders-1", "http://127.0.0.1:6061")));
-            other.publish(queries.nextMessage(patience).getReplyTo(), ServiceJson.write(orders));
+            other.publish(queries.nextMessage(patience).getReplyTo(), MicroJson.write(orders));
             // The registry responds to this query after it has read that response.
             var users = ServiceJson.query("users");
             assertThat(other.request(NatsRegistry.QUERY, users, patience)).isNotNull();

@@ -35,6 +35,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -157,7 +158,7 @@ final class Requests implements AutoCloseable {
                 }
                 // An operator may have created it for a user who may not create subscriptions.
                 case PERMISSION_DENIED -> {
-                    if (!exists(name)) {
+                    if (find(name).isEmpty()) {
                         throw refused;
                     }
                 }
@@ -192,23 +193,16 @@ final class Requests implements AutoCloseable {
 
     /** Whether the topic of a subscription was deleted, as far as this user may know. */
     boolean isDetached(String subscription) {
-        var request = GetSubscriptionRequest.newBuilder().setSubscription(subscription).build();
-        try {
-            return result(subscriptions.getSubscriptionCallable(), request, subscription)
-                    .getTopic()
-                    .equals(DELETED);
-        } catch (Refused unknown) {
-            return false;
-        }
+        return find(subscription).filter(found -> found.getTopic().equals(DELETED)).isPresent();
     }
 
-    private boolean exists(String subscription) {
-        var request = GetSubscriptionRequest.newBuilder().setSubscription(subscription).build();
+    /** Empty when the subscription is missing, or the request fails. */
+    private Optional<Subscription> find(String name) {
+        var request = GetSubscriptionRequest.newBuilder().setSubscription(name).build();
         try {
-            result(subscriptions.getSubscriptionCallable(), request, subscription);
-            return true;
+            return Optional.of(result(subscriptions.getSubscriptionCallable(), request, name));
         } catch (Refused missing) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -275,7 +275,7 @@ final class CallListener implements Transport.Arrivals {
 
     private void respond(BasicProperties call, String type, String why) {
         var id = String.valueOf(call.getCorrelationId());
-        respond(call, TransportMessages.because(type, id, "", why), new byte[0]);
+        respond(call, TransportMessages.because(type, id, why), new byte[0]);
     }
 
     /**

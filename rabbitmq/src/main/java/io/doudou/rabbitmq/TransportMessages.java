@@ -55,11 +55,11 @@ final class TransportMessages {
     }
 
     /** The properties of an error, with the reason in the header that go-micro reads. */
-    static BasicProperties because(String type, String id, String inbox, String why) {
+    static BasicProperties because(String type, String id, String why) {
         var clean = Message.clean(why);
         var reason = clean.substring(0, Math.min(clean.length(), 1000));
         var message = Message.of("").with("Reason", reason).with("Micro-Error", reason);
-        return properties(type, id, "", inbox, message);
+        return properties(type, id, "", "", message);
     }
 
     /** The reason of a failure. */

@@ -300,9 +300,7 @@ public final class Gosd implements AutoCloseable {
     }
 
     private synchronized void rebuild() {
-        var all = new HashMap<>(manual);
-        all.putAll(list);
-        routes.replace(all);
+        routes.replace(known());
         notifyAll();
     }
 

@@ -116,7 +116,7 @@ public final class TopicStream {
         }
         connection.send(List.of(command.add("STREAMS").add(stream()).add(from)));
         var reply = redis.require("XREADGROUP", connection.await(wait));
-        return reply.isNothing() ? List.of() : entries(reply.list().getFirst().list().getLast(), 1);
+        return reply.isNothing() ? List.of() : entries(reply.list().getFirst().list().getLast());
     }
 
     /** Acknowledges messages of a group. */
@@ -163,7 +163,7 @@ public final class TopicStream {
     private List<StreamMessage> claimed(
             Member member, Duration idle, Map<String, Long> deliveries) {
         var ids = deliveries.keySet().stream().sorted().toList();
-        var taken = entries(redis.ask(claim(member, idle).addAll(ids)), 1);
+        var taken = entries(redis.ask(claim(member, idle).addAll(ids)));
         return taken.stream()
                 .map(
                         each ->
@@ -273,7 +273,7 @@ public final class TopicStream {
     /**
      * Decodes entries. An entry without fields was deleted from the stream while it was pending.
      */
-    private static List<StreamMessage> entries(Reply reply, long deliveries) {
+    private static List<StreamMessage> entries(Reply reply) {
         var entries = new ArrayList<StreamMessage>();
         for (var entry : reply.list()) {
             var parts = entry.list();
@@ -281,8 +281,7 @@ public final class TopicStream {
                 var fields = map(parts.getLast());
                 var id = parts.getFirst().text();
                 entries.add(
-                        new StreamMessage(
-                                id, bytes(fields, "header"), bytes(fields, "body"), deliveries));
+                        new StreamMessage(id, bytes(fields, "header"), bytes(fields, "body"), 1));
             }
         }
         return entries;

@@ -61,10 +61,7 @@ public final class Refusal extends RuntimeException {
 
     /** Whether reconnecting may help, because the same name may soon resolve to a new primary. */
     boolean isOfTheServer() {
-        return switch (code) {
-            case "READONLY" -> true;
-            default -> false;
-        };
+        return code.equals("READONLY");
     }
 
     private static String code(String text) {
