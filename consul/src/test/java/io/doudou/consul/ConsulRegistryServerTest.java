@@ -92,14 +92,18 @@ class ConsulRegistryServerTest {
     @Test
     void aLateNodeIsSuspectUntilItsNextHeartbeat() throws Exception {
         server = ConsulServer.start();
-        register(
+        var late =
                 "{\"ID\":\"late\",\"Name\":\"greeter\",\"Address\":\"10.0.0.7\",\"Port\":80,"
-                        + "\"Check\":{\"TTL\":\"1s\",\"Status\":\"passing\"}}");
+                        + "\"Check\":{\"TTL\":\"%s\",\"Status\":\"passing\"}}";
+        // The TTL is short only while the test waits for it to end.
+        register(late.formatted("1h"));
         try (var registry = open(server.settings());
                 var watch = registry.watch("greeter")) {
             var known = seen(watch, 1);
+            register(late.formatted("1s"));
             assertThat(watch.next().orElseThrow().getFirst().nodes().getFirst().metadata())
                     .containsEntry("status", "suspect");
+            register(late.formatted("1h"));
             server.put("/v1/agent/check/pass/service:late", "");
             assertThat(watch.next()).contains(known);
         }

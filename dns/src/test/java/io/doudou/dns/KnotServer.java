@@ -102,7 +102,7 @@ final class KnotServer implements AutoCloseable {
         return Settings.none()
                 .with(DnsOptions.ADDRESS, "127.0.0.1:" + port)
                 .with(DnsOptions.URL, "http://{service}.svc.test.:6060")
-                .with(DnsOptions.TIMEOUT, Duration.ofMillis(500))
+                .with(DnsOptions.TIMEOUT, TIMEOUT)
                 .with(DnsOptions.REFRESH, Duration.ofMillis(20));
     }
 

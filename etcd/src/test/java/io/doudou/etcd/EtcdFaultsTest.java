@@ -54,14 +54,20 @@ class EtcdFaultsTest {
     void aNodeThatIsNoLongerRenewedIsGone() throws Exception {
         try (var registry = open(server.settings());
                 var watch = registry.watch("users")) {
-            var lease = server.post("lease/grant", "{\"TTL\":1,\"ID\":7}");
-            assertThat(lease).contains("\"ID\":\"7\"");
-            put("/micro/registry/users/users-go", OF_GO, ",\"lease\":7");
+            put("/micro/registry/users/users-go", OF_GO, "");
             var node = new Node("users-go", "10.0.0.7:4000", Map.of("protocol", "mucp"));
             seen(watch, 1);
             assertThat(registry.lookup("users")).allMatch(each -> each.nodes().contains(node));
+            eventually(this::isLeasedForASecond);
             seen(watch, 0);
         }
+    }
+
+    /** False when the lease has ended before the key could be attached to it. */
+    private boolean isLeasedForASecond() {
+        var lease = server.post("lease/grant", "{\"TTL\":1,\"ID\":7}");
+        assertThat(lease).contains("\"ID\":\"7\"");
+        return put("/micro/registry/users/users-go", OF_GO, ",\"lease\":7").contains("revision");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
+import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FailingTicker;
@@ -302,14 +303,22 @@ class NatsFaultsTest {
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of("" + i));
             }
-            assertThatThrownBy(() -> publishSoon(broker))
-                    .isInstanceOf(Unreachable.class)
-                    .hasMessageContaining("orders");
+            eventually(() -> isRefusedInTime(broker));
             may.countDown();
             eventually(() -> received.get() == 5);
             broker.publish("orders", Message.of("5"));
             eventually(() -> received.get() == 6);
         }
+    }
+
+    /** Publishing must fail; the result is unknown when the refusal comes after the deadline. */
+    private static boolean isRefusedInTime(Broker broker) {
+        var failure =
+                assertThatThrownBy(() -> publishSoon(broker))
+                        .isInstanceOfAny(Unreachable.class, Unknown.class)
+                        .hasMessageContaining("orders")
+                        .actual();
+        return failure instanceof Unreachable;
     }
 
     @Test
@@ -384,7 +393,8 @@ class NatsFaultsTest {
     @Test
     void aServerWithoutStreamsSaysHowToGetThem() {
         server = NatsServer.startWithoutStreams();
-        try (var broker = broker(impatient(server))) {
+        // A subscription that is made before the connection is deferred, not refused.
+        try (var broker = broker(server.settings().with(NatsOptions.CONNECT_TIMEOUT, LONG))) {
             assertThatThrownBy(() -> broker.subscribe("orders", delivery -> {}, Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("-js", "GDD_NATS_DELIVERY=core");

@@ -54,7 +54,8 @@ class NatsRegistryServerTest {
                 one.register(USERS);
                 assertThat(seen(watch, 1)).containsExactly(USERS);
                 assertThat(other.lookup("users")).containsExactly(USERS);
-                assertThat(other.list()).containsExactly("users");
+                // A list has only the responses that arrive within 100 ms.
+                eventually(() -> other.list().equals(List.of("users")));
             }
             assertThat(seen(watch, 0)).isEmpty();
         }

@@ -171,9 +171,13 @@ class AwayTest {
                     server.settings()
                             .with(PluginOptions.REGISTER_TTL, Duration.ofSeconds(1))
                             .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(300));
-            CrashedNode.leave(settings, "users-20160315122936.5", "http://127.0.0.1:1");
             server.ask("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
-            assertThat(server.ask("HLEN", "gosd").number()).isEqualTo(2);
+            // Repeated if the short lease ends before the entries are counted.
+            eventually(
+                    () -> {
+                        CrashedNode.leave(settings, "users-20160315122936.5", "http://127.0.0.1:1");
+                        return server.ask("HLEN", "gosd").number() == 2;
+                    });
             try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
                 eventually(BACK, () -> ids(here).equals(List.of("users-20160315122936.6")));
                 // HGETALL, as in gosd: HLEN still counts fields that have just expired.

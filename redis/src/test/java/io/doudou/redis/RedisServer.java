@@ -11,6 +11,7 @@ import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.time.Ticker;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,11 @@ public final class RedisServer implements AutoCloseable {
     public void kill() {
         client.close();
         process.kill();
+    }
+
+    /** Sends a signal by its name: {@code STOP} suspends the server until {@code CONT}. */
+    void signal(String name) throws IOException, InterruptedException {
+        process.signal(name);
     }
 
     public int port() {

@@ -1,5 +1,6 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.receivedSet;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -72,13 +74,14 @@ class TroubledServerTest {
                 here.register(AwayTest.service("users", "a"));
                 var got = subscribed(broker);
                 eventually(SOON, () -> isHeard(broker, got));
-                assertThat(AwayTest.ids(here)).containsExactly("a");
-                server.ask("CLIENT", "PAUSE", "2000", "ALL");
+                eventually(SOON, despiteOutages(() -> AwayTest.ids(here).equals(List.of("a"))));
+                server.signal("STOP");
                 assertThatThrownBy(() -> broker.publish("orders", Message.of("late")))
                         .isInstanceOf(ServiceException.class)
                         .hasMessageContaining("127.0.0.1:" + server.port());
                 assertThat(AwayTest.ids(here)).as("what was known").containsExactly("a");
                 got.clear();
+                server.signal("CONT");
                 eventually(SOON, () -> isHeard(broker, got));
             }
         }
@@ -92,7 +95,7 @@ class TroubledServerTest {
                     var connection = redis.open()) {
                 var stream = new TopicStream(redis, "orders", 10);
                 var member = TopicStream.member(Optional.empty(), "a");
-                server.ask("CLIENT", "PAUSE", "5000", "ALL");
+                server.signal("STOP");
                 assertThatThrownBy(() -> stream.read(connection, member, "0", 1, Duration.ZERO))
                         .isInstanceOf(SocketTimeoutException.class);
             }
