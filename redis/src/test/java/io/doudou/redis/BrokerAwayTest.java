@@ -20,6 +20,7 @@ import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.stream.Member;
 import io.doudou.redis.stream.NewMessage;
 import io.doudou.redis.stream.Stored;
+import io.doudou.redis.stream.StreamMessage;
 import io.doudou.redis.stream.TopicStream;
 import io.doudou.time.Ticker;
 
@@ -116,6 +117,21 @@ class BrokerAwayTest {
                     assertThat(got.take()).isEqualTo("" + i);
                 }
             }
+        }
+    }
+
+    /** As text, the id {@code 1-10} would come before {@code 1-2}. */
+    @Test
+    void messagesOfOneMillisecondAreTakenOverInTheirOrder() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            var dead = new DeadMember(server, "orders");
+            var ids = IntStream.range(0, 12).mapToObj(i -> "1-" + i).toList();
+            ids.forEach(id -> server.ask("XADD", "doudou:topic:orders", id, "header", "{}"));
+            dead.take();
+            var stream = new TopicStream(server.client(), "orders", 1000);
+            assertThat(stream.takeOver(TopicStream.member(BILLING, "next"), Duration.ZERO, 100))
+                    .map(StreamMessage::id)
+                    .isEqualTo(ids);
         }
     }
 

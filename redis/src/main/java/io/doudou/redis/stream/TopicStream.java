@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +153,8 @@ public final class TopicStream {
     public List<StreamMessage> takeOver(Member member, Duration idle, int count) {
         var question = Command.of("XPENDING", stream(), member.group(), "IDLE");
         question.add(idle.toMillis()).add("-").add("+").add(count);
-        var deliveries = new HashMap<String, Long>();
+        // The server lists them in the order of the stream, and claims them in the given one.
+        var deliveries = new LinkedHashMap<String, Long>();
         for (var pending : redis.ask(question).list()) {
             var parts = pending.list();
             deliveries.put(parts.getFirst().text(), parts.getLast().number());
@@ -162,8 +164,7 @@ public final class TopicStream {
 
     private List<StreamMessage> claimed(
             Member member, Duration idle, Map<String, Long> deliveries) {
-        var ids = deliveries.keySet().stream().sorted().toList();
-        var taken = entries(redis.ask(claim(member, idle).addAll(ids)));
+        var taken = entries(redis.ask(claim(member, idle).addAll(deliveries.keySet())));
         return taken.stream()
                 .map(
                         each ->
