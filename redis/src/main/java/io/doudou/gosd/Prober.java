@@ -1,6 +1,7 @@
 package io.doudou.gosd;
 
 import io.doudou.fault.ServiceException;
+import io.doudou.plugin.Reach;
 import io.doudou.redis.list.Entry;
 import io.doudou.redis.list.EntryList;
 import io.doudou.redis.list.LiveList;
@@ -8,11 +9,8 @@ import io.doudou.redis.wire.Refusal;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -32,6 +30,7 @@ final class Prober {
     /** An entry is removed when so many probes in a row have failed. */
     private static final int PROBES = 3;
 
+    private static final int PORT_MAX = 65_535;
     private static final Duration CONNECT = Duration.ofSeconds(1);
 
     private final EntryList entries;
@@ -82,7 +81,7 @@ final class Prober {
 
     private void probe(Entry entry) {
         var place = place(entry.url());
-        if (place.isEmpty() || isReached(place.get())) {
+        if (place.isEmpty() || Reach.of(place.get(), CONNECT) == Reach.REACHED) {
             failed.remove(entry.field());
         } else if (failed.merge(entry.field(), 1, Integer::sum) == PROBES) {
             // Once only: it may still be in the list that was read last.
@@ -95,22 +94,13 @@ final class Prober {
         }
     }
 
-    private static boolean isReached(InetSocketAddress place) {
-        try (var socket = new Socket()) {
-            socket.connect(place, (int) CONNECT.toMillis());
-            return true;
-        } catch (IOException gone) {
-            return false;
-        }
-    }
-
-    /** Empty for a URL that lacks a host or a port, such as that of a client-only program. */
-    private static Optional<InetSocketAddress> place(String url) {
+    /** Host and port; empty when one is missing or invalid, as for a client-only program. */
+    private static Optional<String> place(String url) {
         try {
             var uri = new URI(url);
-            return uri.getHost() == null || uri.getPort() < 0
+            return uri.getHost() == null || uri.getPort() < 1 || uri.getPort() > PORT_MAX
                     ? Optional.empty()
-                    : Optional.of(new InetSocketAddress(uri.getHost(), uri.getPort()));
+                    : Optional.of(uri.getHost() + ":" + uri.getPort());
         } catch (URISyntaxException odd) {
             return Optional.empty();
         }

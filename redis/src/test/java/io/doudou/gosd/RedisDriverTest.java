@@ -172,6 +172,21 @@ class RedisDriverTest {
     }
 
     @Test
+    void anEntryWithAnImpossiblePortDoesNotStopTheRemovalOfOthers() {
+        try (var server = RedisServer.start(RedisServer.REDIS);
+                var gone = RedisServer.start(RedisServer.REDIS)) {
+            gone.kill();
+            server.ask("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
+            server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
+            var after = Duration.ofMillis(300);
+            try (var driver = driver(server.settings().with(GosdOptions.REMOVE_AFTER, after))) {
+                eventually(Duration.ofSeconds(20), () -> !driver.get().containsKey("dead-1"));
+                assertThat(driver.get()).containsOnlyKeys("broken-1");
+            }
+        }
+    }
+
+    @Test
     void fiveThousandEntriesAreReadInUnderAHundredMilliseconds() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS);
                 var redis =
