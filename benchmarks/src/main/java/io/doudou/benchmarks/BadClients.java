@@ -149,12 +149,6 @@ final class BadClients implements AutoCloseable {
     public void close() {
         stopped = true;
         threads.forEach(Thread::interrupt);
-        try {
-            for (var thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException inAHurry) {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(Pause::untilEnded);
     }
 }

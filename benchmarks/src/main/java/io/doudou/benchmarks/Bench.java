@@ -24,32 +24,20 @@ final class Bench {
 
     private final Plan plan;
     private final Loader loader;
-    private final Comparison comparison;
     private final List<String> questions;
     private final Report report = new Report();
 
     private Bench(Plan plan, Loader loader, List<String> questions) {
         this.plan = plan;
         this.loader = loader;
-        this.comparison = new Comparison(loader, plan);
         this.questions = questions;
     }
 
     static void run(List<String> arguments) throws IOException {
-        var plan = arguments.contains("--quick") ? Plan.quick() : Plan.full();
-        var bench = new Bench(plan, Loader.best(), questions(arguments));
+        var bench =
+                new Bench(Plan.of(arguments), Loader.best(), Parts.selected(arguments, QUESTIONS));
         bench.http();
-        var load = bench.loader.name() + ", " + bench.report.loads();
-        Results.keep(arguments, load, bench.report.end());
-    }
-
-    private static List<String> questions(List<String> arguments) {
-        var only = arguments.indexOf("--only") + 1;
-        var wanted = only == 0 ? QUESTIONS : List.of(arguments.get(only).split(","));
-        if (!QUESTIONS.containsAll(wanted)) {
-            throw new IllegalArgumentException("--only takes some of " + QUESTIONS);
-        }
-        return wanted;
+        bench.report.end(arguments, bench.loader);
     }
 
     private void http() throws IOException {
@@ -65,9 +53,9 @@ final class Bench {
     }
 
     private void requests() {
-        try (var floor = start("floor", Map.of());
-                var ours = start("users", SERVICE);
-                var peer = ServerProcess.peer("users", Map.of(), Ask.getUser())) {
+        try (var floor = ServerProcess.start("floor", Map.of());
+                var ours = ServerProcess.start("users", SERVICE);
+                var peer = ServerProcess.peer("users", Map.of())) {
             report.key("http.rss.mb", ours.residentMb());
             if (questions.contains("post")) {
                 compare("post", Ask.postPage(), floor, ours, peer);
@@ -79,12 +67,12 @@ final class Bench {
     }
 
     private void gateway() {
-        try (var upstream = start("floor", Map.of())) {
+        try (var upstream = ServerProcess.start("floor", Map.of())) {
             var address = new HashMap<>(SERVICE);
-            address.put("USERSVC", "http://127.0.0.1:" + upstream.port());
-            try (var floor = start("floor-gateway", address);
-                    var ours = start("gateway", address);
-                    var peer = ServerProcess.peer("gateway", address, Ask.getUser())) {
+            address.put("USERSVC", "http://" + upstream.address());
+            try (var floor = ServerProcess.start("floor-gateway", address);
+                    var ours = ServerProcess.start("gateway", address);
+                    var peer = ServerProcess.peer("gateway", address)) {
                 var figures = compare("gateway", Ask.getUser(), floor, ours, peer);
                 report.key("http.gateway.us", figures.cpuMicrosPerRequest());
             }
@@ -97,10 +85,10 @@ final class Bench {
         report.tell(question);
         var sides =
                 List.of(
-                        new Comparison.Side("floor", floor),
-                        new Comparison.Side("generated", ours),
-                        new Comparison.Side("Vert.x web", peer));
-        var figures = comparison.measure(question, ask, sides);
+                        new Comparison.Side(question + " floor", floor),
+                        new Comparison.Side(question + " generated", ours),
+                        new Comparison.Side(question + " Vert.x web", peer));
+        var figures = new Comparison(loader, ask).measure(sides, plan);
         figures.forEach(each -> report.line("%s", each.line()));
         var own = figures.get(1);
         var cpu = own.cpuMicrosPerRequest();
@@ -115,9 +103,5 @@ final class Bench {
         report.key("http.start.ms", time.plainMs());
         report.key("http.start.aot.ms", time.cachedMs());
         report.key("http.reload.s", ReloadTime.medianSeconds());
-    }
-
-    private static ServerProcess start(String name, Map<String, String> environment) {
-        return ServerProcess.start(name, List.of(), environment, Ask.getUser());
     }
 }

@@ -5,7 +5,6 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -46,22 +45,6 @@ final class BrokerSpeed implements AutoCloseable {
          * @param arrived to be run for each message
          */
         Client open(Runnable arrived) throws Exception;
-    }
-
-    /**
-     * @param perSecond messages per second to one subscriber
-     * @param micros the median latency from publisher to receiver, one message at a time
-     * @param lateMicros the p99 latency
-     */
-    record Speed(double perSecond, double micros, double lateMicros) {
-
-        /** The median of each value. */
-        static Speed median(List<Speed> rounds) {
-            return new Speed(
-                    Figures.median(rounds.stream().map(Speed::perSecond).toList()),
-                    Figures.median(rounds.stream().map(Speed::micros).toList()),
-                    Figures.median(rounds.stream().map(Speed::lateMicros).toList()));
-        }
     }
 
     BrokerSpeed(Opening opening) {
@@ -117,9 +100,7 @@ final class BrokerSpeed implements AutoCloseable {
 
     Speed measure(int messages, int singles, int publishers) throws InterruptedException {
         var perSecond = perSecond(messages / publishers, publishers);
-        var nanos = nanos(singles);
-        return new Speed(
-                perSecond, nanos[nanos.length / 2] / 1e3, nanos[nanos.length * 99 / 100] / 1e3);
+        return Speed.of(perSecond, nanos(singles));
     }
 
     private double perSecond(int each, int publishers) throws InterruptedException {

@@ -89,8 +89,8 @@ final class BrokersSpeed {
 
     private void compare(Contest contest, Systems.Meeting meeting) throws InterruptedException {
         report.tell("publishes " + plan.messages() + " messages: " + contest.name());
-        var ours = new ArrayList<BrokerSpeed.Speed>();
-        var alone = new ArrayList<BrokerSpeed.Speed>();
+        var ours = new ArrayList<Speed>();
+        var alone = new ArrayList<Speed>();
         try (var subscriber = application(contest, meeting.environment(0));
                 var publisher = application(contest, meeting.environment(1));
                 var broker =
@@ -123,17 +123,15 @@ final class BrokersSpeed {
         return Application.with(Settings.load(new String[0], environment, Path.of(""))).start();
     }
 
-    private BrokerSpeed.Speed part(BrokerSpeed speed) throws InterruptedException {
+    private Speed part(BrokerSpeed speed) throws InterruptedException {
         return speed.measure(plan.messages() / PART, plan.singles() / PART, PUBLISHERS);
     }
 
-    private void report(String name, List<BrokerSpeed.Speed> rounds) {
-        var speed = BrokerSpeed.Speed.median(rounds);
+    private void report(String name, List<Speed> rounds) {
+        var speed = Speed.median(rounds);
         report.line(
                 "%-16s %9.0f messages/s; one alone %7.1f us, p99 %8.1f us",
-                name, speed.perSecond(), speed.micros(), speed.lateMicros());
-        report.key("broker." + name + ".persec", speed.perSecond());
-        report.key("broker." + name + ".us", speed.micros());
-        report.key("broker." + name + ".p99.us", speed.lateMicros());
+                name, speed.perSecond(), speed.micros(), speed.p99Micros());
+        speed.addTo(report, "broker." + name);
     }
 }

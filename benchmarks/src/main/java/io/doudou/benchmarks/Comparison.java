@@ -1,5 +1,6 @@
 package io.doudou.benchmarks;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,42 +11,44 @@ import java.util.List;
 final class Comparison {
 
     private final Loader loader;
-    private final Plan plan;
+    private final Ask ask;
 
-    Comparison(Loader loader, Plan plan) {
+    Comparison(Loader loader, Ask ask) {
         this.loader = loader;
-        this.plan = plan;
+        this.ask = ask;
     }
 
-    /** The results of each server, in the order of the list. */
-    List<Figures> measure(String question, Ask ask, List<Side> sides) {
+    /** Warms up each server, then takes the slices of the plan. */
+    List<Figures> measure(List<Side> sides, Plan plan) {
         for (var side : sides) {
             loader.run(side.server().port(), ask, plan.warm());
         }
+        return measure(sides, plan.slices(), plan.slice());
+    }
+
+    /** The results of servers that are warm, in the order of the list. */
+    List<Figures> measure(List<Side> sides, int turns, Duration length) {
         var slices = sides.stream().map(side -> new ArrayList<Figures.Slice>()).toList();
-        for (int turn = 0; turn < plan.slices(); turn++) {
+        for (int turn = 0; turn < turns; turn++) {
             for (int i = 0; i < sides.size(); i++) {
                 int at = turn % 2 == 0 ? i : sides.size() - 1 - i;
-                slices.get(at).add(slice(sides.get(at).server(), ask));
+                slices.get(at).add(slice(sides.get(at).server(), length));
             }
         }
         var figures = new ArrayList<Figures>();
         for (int i = 0; i < sides.size(); i++) {
-            figures.add(sides.get(i).figures(question, slices.get(i)));
+            var side = sides.get(i);
+            figures.add(new Figures(side.name(), slices.get(i), side.server().residentMb()));
         }
         return figures;
     }
 
-    private Figures.Slice slice(ServerProcess server, Ask ask) {
+    private Figures.Slice slice(ServerProcess server, Duration length) {
         var before = server.cpu();
-        var load = loader.run(server.port(), ask, plan.slice());
+        var load = loader.run(server.port(), ask, length);
         return new Figures.Slice(load, server.cpu().minus(before));
     }
 
-    /** One of the servers. */
-    record Side(String name, ServerProcess server) {
-        Figures figures(String question, List<Figures.Slice> slices) {
-            return new Figures(question + " " + name, slices, server.residentMb());
-        }
-    }
+    /** One of the servers, with its name in the report. */
+    record Side(String name, ServerProcess server) {}
 }

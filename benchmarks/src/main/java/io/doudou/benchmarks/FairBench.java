@@ -50,7 +50,7 @@ final class FairBench {
 
     private void measure(List<String> arguments) throws IOException {
         try (var other = start("http://127.0.0.1:1");
-                var ours = start("http://127.0.0.1:" + other.port())) {
+                var ours = start("http://" + other.address())) {
             report.tell("warms up for " + warm.toSeconds() + " s");
             load(ours, warm);
             report.tell("measures for " + warm.toSeconds() + " s without computing handlers");
@@ -62,13 +62,13 @@ final class FairBench {
             report.key("fair.unanswered", late.unanswered().size());
             printLog(ours);
         }
-        Results.keep(arguments, report.loads(), report.end());
+        report.end(arguments);
     }
 
     private static ServerProcess start(String other) {
         var environment = new HashMap<>(Bench.SERVICE);
         environment.put("HEAVYSVC", other);
-        return ServerProcess.start("heavy", List.of(), environment, Ask.getUser());
+        return ServerProcess.start("heavy", environment);
     }
 
     private static Kind forwarded(String name, int perSecond, Duration time) {

@@ -1,7 +1,6 @@
 package io.doudou.benchmarks;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -17,11 +16,11 @@ record Figures(String name, List<Slice> slices, double residentMb) {
     }
 
     double cpuMicrosPerRequest() {
-        return median(Slice::cpuMicrosPerRequest);
+        return median(slices, Slice::cpuMicrosPerRequest);
     }
 
     double p99Ms() {
-        return median(slice -> slice.load().p99().toNanos() / 1e6);
+        return median(slices, slice -> slice.load().p99().toNanos() / 1e6);
     }
 
     /** The line that the bench prints. */
@@ -31,18 +30,17 @@ record Figures(String name, List<Slice> slices, double residentMb) {
                 "%-28s %7.2f us CPU  %8.0f req/s  p50 %6.2f ms  p99 %6.2f ms  %4.0f MB",
                 name,
                 cpuMicrosPerRequest(),
-                median(slice -> slice.load().perSecond()),
-                median(slice -> slice.load().median().toNanos() / 1e6),
+                median(slices, slice -> slice.load().perSecond()),
+                median(slices, slice -> slice.load().median().toNanos() / 1e6),
                 p99Ms(),
                 residentMb);
     }
 
-    private double median(ToDoubleFunction<Slice> figure) {
-        return median(slices.stream().mapToDouble(figure).boxed().toList());
+    static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+        return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
     }
 
     static double median(List<Double> values) {
-        var sorted = values.stream().sorted(Comparator.naturalOrder()).toList();
-        return sorted.get(sorted.size() / 2);
+        return median(values, Double::doubleValue);
     }
 }

@@ -41,7 +41,7 @@ final class FirstCalls {
     /** The first value is that of the cold JVM. */
     private List<Double> ours() {
         var announced = Map.of("GDD_HOST", "127.0.0.1", "GDD_REGISTRY", "mdns");
-        try (var users = ServerProcess.start("users", List.of(), announced, Ask.getUser())) {
+        try (var users = ServerProcess.start("users", announced)) {
             report.tell("first calls to a service that mDNS finds, at port " + users.port());
             var times = new ArrayList<Double>();
             for (int i = 0; i <= plan.firsts(); i++) {

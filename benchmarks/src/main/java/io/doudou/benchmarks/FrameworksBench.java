@@ -1,7 +1,6 @@
 package io.doudou.benchmarks;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +34,13 @@ final class FrameworksBench {
     }
 
     static void run(List<String> arguments) throws IOException {
-        var plan = arguments.contains("--quick") ? Plan.quick() : Plan.full();
-        var bench = new FrameworksBench(plan);
+        var bench = new FrameworksBench(Plan.of(arguments));
         for (var framework : FRAMEWORKS) {
             bench.starts(framework);
         }
-        bench.requests(Loader.best());
-        var load = Loader.best().name() + ", " + bench.report.loads();
-        Results.keep(arguments, load, bench.report.end());
+        var loader = Loader.best();
+        bench.requests(loader);
+        bench.report.end(arguments, loader);
     }
 
     private void starts(Framework framework) {
@@ -62,11 +60,11 @@ final class FrameworksBench {
     private void requests(Loader loader) {
         var sides =
                 FRAMEWORKS.stream()
-                        .map(each -> new Comparison.Side(each.name(), each.start()))
+                        .map(each -> new Comparison.Side("greeting " + each.name(), each.start()))
                         .toList();
         try {
             report.tell("sends requests");
-            for (var figures : new Comparison(loader, plan).measure("greeting", GREETING, sides)) {
+            for (var figures : new Comparison(loader, GREETING).measure(sides, plan)) {
                 report.line("%s", figures.line());
             }
         } finally {
@@ -82,10 +80,7 @@ final class FrameworksBench {
     private record Framework(String name, String jar) {
 
         ServerProcess start() {
-            var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            var command = new ArrayList<>(List.of(java));
-            command.addAll(ServerProcess.JVM);
-            command.addAll(List.of("-jar", jar));
+            var command = ServerProcess.java(ServerProcess.JVM, List.of("-jar", jar));
             return ServerProcess.program(name, command, Map.of("GDD_HOST", "127.0.0.1"), GREETING);
         }
     }

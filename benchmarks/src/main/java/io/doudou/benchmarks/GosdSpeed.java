@@ -21,13 +21,11 @@ final class GosdSpeed {
     private GosdSpeed() {}
 
     static void measure(SystemsPlan plan, Report report) {
-        var started = SystemProcess.start(SystemKind.REDIS);
-        if (started.isEmpty()) {
-            report.tell("left out, since there is no Redis; dev/tools installs it");
-            return;
-        }
-        try (var server = started.get()) {
-            measure(server, plan.refreshes(), report);
+        var started = SystemProcess.start(SystemKind.REDIS, "", report);
+        if (started.isPresent()) {
+            try (var server = started.get()) {
+                measure(server, plan.refreshes(), report);
+            }
         }
     }
 

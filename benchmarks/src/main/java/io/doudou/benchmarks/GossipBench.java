@@ -3,10 +3,8 @@ package io.doudou.benchmarks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
@@ -29,9 +27,7 @@ final class GossipBench {
     private static final double KB = 1024;
 
     private final GossipPlan plan;
-    private final long beginNanos = System.nanoTime();
-    private final List<String> lines = new ArrayList<>();
-    private final Map<String, Double> keys = new LinkedHashMap<>();
+    private final Report report = new Report();
 
     private GossipBench(GossipPlan plan) {
         this.plan = plan;
@@ -40,16 +36,12 @@ final class GossipBench {
     static void run(List<String> arguments) throws IOException, InterruptedException {
         var quick = arguments.contains("--quick");
         var bench = new GossipBench(quick ? GossipPlan.quick() : GossipPlan.full());
-        var load = Report.load();
         if (arguments.contains("--packets")) {
             bench.packets();
         } else {
             bench.members();
         }
-        bench.keys.forEach(
-                (key, value) -> bench.print(String.format(Locale.ROOT, "%s=%.3f", key, value)));
-        var all = String.format(Locale.ROOT, "load %.1f", load);
-        Results.keep(arguments, all + String.format(" to %.1f", Report.load()), bench.lines);
+        bench.report.end(arguments);
     }
 
     private void members() throws IOException, InterruptedException {
@@ -60,7 +52,7 @@ final class GossipBench {
             bursts(sides);
             rest(sides);
             changes(sides);
-            sides.forEach(side -> print(side.line()));
+            sides.forEach(side -> report.line("%s", side.line()));
             keys(sides.get(0), sides.get(1), sides.get(2));
         }
     }
@@ -84,7 +76,7 @@ final class GossipBench {
     /** Seconds until every member sees every other. */
     private double burst(String what, Side side) {
         var seconds = side.process.ask("burst " + MEMBERS);
-        tell(String.format(Locale.ROOT, "%s: %s %.2f s", side.process.name(), what, seconds));
+        tell(side, what, seconds);
         return seconds;
     }
 
@@ -93,9 +85,9 @@ final class GossipBench {
         var settled = System.nanoTime() + plan.warm().toNanos();
         packets();
         var left = Duration.ofNanos(Math.max(0, settled - System.nanoTime()));
-        tell("rest for " + left.toSeconds() + " s, not counted");
+        report.tell("rest for " + left.toSeconds() + " s, not counted");
         Thread.sleep(left);
-        tell("rest for " + plan.rest().toSeconds() + " s");
+        report.tell("rest for " + plan.rest().toSeconds() + " s");
         sides.forEach(side -> side.reading = Reading.of(side.process));
         Thread.sleep(plan.rest());
         sides.forEach(side -> side.rest = Reading.of(side.process).since(side.reading));
@@ -119,29 +111,28 @@ final class GossipBench {
         for (int i = 0; i < sides.size(); i++) {
             var side = sides.get(i);
             kept.apply(side).add(answers.get(i));
-            tell(
-                    String.format(
-                            Locale.ROOT,
-                            "%s: %s %.2f s",
-                            side.process.name(),
-                            command,
-                            answers.get(i)));
+            tell(side, command, answers.get(i));
         }
     }
 
+    private void tell(Side side, String what, double seconds) {
+        report.tell(
+                String.format(Locale.ROOT, "%s: %s %.2f s", side.process.name(), what, seconds));
+    }
+
     private void keys(Side original, Side same, Side ours) {
-        keys.put("gossip.cpu.ratio", same.cpuMicros() / original.cpuMicros());
-        keys.put("gossip.cpu.standard.ratio", ours.cpuMicros() / original.cpuMicros());
-        keys.put("gossip.bytes.ratio", same.bytes() / original.bytes());
-        keys.put("gossip.bytes.standard.ratio", ours.bytes() / original.bytes());
-        keys.put("gossip.garbage.kb", ours.garbageKb());
-        keys.put("gossip.heap.kb", ours.heapKb());
-        keys.put("gossip.join.s", Figures.median(ours.joins));
-        keys.put("gossip.burst.s", Figures.median(ours.bursts));
-        keys.put("gossip.burst.first.s", ours.firstBurst);
-        keys.put("gossip.crash.s", Figures.median(ours.crashes));
-        keys.put("gossip.crash.lan.s", Figures.median(same.crashes));
-        keys.put("gossip.crash.go.s", Figures.median(original.crashes));
+        report.key("gossip.cpu.ratio", same.cpuMicros() / original.cpuMicros());
+        report.key("gossip.cpu.standard.ratio", ours.cpuMicros() / original.cpuMicros());
+        report.key("gossip.bytes.ratio", same.bytes() / original.bytes());
+        report.key("gossip.bytes.standard.ratio", ours.bytes() / original.bytes());
+        report.key("gossip.garbage.kb", ours.garbageKb());
+        report.key("gossip.heap.kb", ours.heapKb());
+        report.key("gossip.join.s", Figures.median(ours.joins));
+        report.key("gossip.burst.s", Figures.median(ours.bursts));
+        report.key("gossip.burst.first.s", ours.firstBurst);
+        report.key("gossip.crash.s", Figures.median(ours.crashes));
+        report.key("gossip.crash.lan.s", Figures.median(same.crashes));
+        report.key("gossip.crash.go.s", Figures.median(original.crashes));
     }
 
     private void packets() throws IOException {
@@ -149,12 +140,12 @@ final class GossipBench {
                 var ours = NodesProcess.ours("standard", META, false)) {
             var theirs = flood(original);
             var own = flood(ours);
-            keys.put("gossip.packets", own.news().perSecond());
-            keys.put("gossip.packet.us", own.news().cpuMicros());
-            keys.put("gossip.packet.ratio", own.news().cpuMicros() / theirs.news().cpuMicros());
-            keys.put("gossip.pings", own.pings().perSecond());
-            keys.put("gossip.ping.us", own.pings().cpuMicros());
-            keys.put("gossip.ping.ratio", own.pings().cpuMicros() / theirs.pings().cpuMicros());
+            report.key("gossip.packets", own.news().perSecond());
+            report.key("gossip.packet.us", own.news().cpuMicros());
+            report.key("gossip.packet.ratio", own.news().cpuMicros() / theirs.news().cpuMicros());
+            report.key("gossip.pings", own.pings().perSecond());
+            report.key("gossip.ping.us", own.pings().cpuMicros());
+            report.key("gossip.ping.ratio", own.pings().cpuMicros() / theirs.pings().cpuMicros());
         }
     }
 
@@ -165,14 +156,14 @@ final class GossipBench {
 
     private Floods flood(NodesProcess process) throws IOException {
         process.ask("burst 1");
-        tell(process.name() + ": packets for 4 times " + plan.flood().toSeconds() + " s");
+        report.tell(process.name() + ": packets for 4 times " + plan.flood().toSeconds() + " s");
         try (var flood = new PacketFlood("node-0", (int) process.ask("port"), META)) {
             flood.news(plan.flood());
             var news = news(process, flood);
-            print(line(process, news, "takes in %.0f datagrams/s of two messages each"));
+            print(process, news, "takes in %.0f datagrams/s of two messages each");
             flood.pings(plan.flood());
             var pings = pings(process, flood);
-            print(line(process, pings, "answers %.0f pings/s"));
+            print(process, pings, "answers %.0f pings/s");
             return new Floods(news, pings);
         }
     }
@@ -197,24 +188,12 @@ final class GossipBench {
         return process.cpu().minus(cpuBefore).toNanos() / 1e3;
     }
 
-    private static String line(NodesProcess process, Handled handled, String what) {
-        return String.format(
-                Locale.ROOT,
+    private void print(NodesProcess process, Handled handled, String what) {
+        report.line(
                 "%-16s one member " + what + ", %.2f us CPU each",
                 process.name(),
                 handled.perSecond(),
                 handled.cpuMicros());
-    }
-
-    /** Progress for the user; not a result. */
-    private void tell(String what) {
-        var seconds = (System.nanoTime() - beginNanos) / 1_000_000_000;
-        System.out.printf("%4d s  %s%n", seconds, what);
-    }
-
-    private void print(String line) {
-        System.out.println(line);
-        lines.add(line);
     }
 
     /** The resources that a process has used up to one moment. */

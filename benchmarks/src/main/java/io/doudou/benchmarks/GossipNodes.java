@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
@@ -41,13 +40,13 @@ final class GossipNodes {
     private static final Logger LOGGER = Logger.getLogger("io.doudou.gossip");
 
     private final List<Cluster> all = new ArrayList<>();
-    private final Map<String, String> profile;
+    private final String profile;
     private final Bytes meta;
     private final LongAdder received = new LongAdder();
     private int number;
 
     private GossipNodes(String profile, Bytes meta) {
-        this.profile = Map.of("GDD_MEM_PROFILE", profile);
+        this.profile = profile;
         this.meta = meta;
     }
 
@@ -98,10 +97,9 @@ final class GossipNodes {
     }
 
     private void start() {
-        var chosen = new HashMap<>(profile);
+        var chosen = new HashMap<>(NodeCluster.ON_LOOPBACK);
+        chosen.put("GDD_MEM_PROFILE", profile);
         chosen.put("GDD_MEM_NAME", "node-" + number++);
-        chosen.put("GDD_MEM_HOST", "127.0.0.1");
-        chosen.put("GDD_MEM_BIND", "127.0.0.1");
         if (!all.isEmpty()) {
             var port = all.getFirst().self().address().port();
             chosen.put("GDD_MEM_SEED", "127.0.0.1:" + port);

@@ -1,11 +1,10 @@
 package io.doudou.benchmarks;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 
 /** Callers on virtual threads, each of which waits for its response before it calls again. */
@@ -18,17 +17,15 @@ final class GrpcCallers {
     /** Calls the service for the given time; returns the number of responses. */
     static long run(LongFunction<User> users, Duration time) throws InterruptedException {
         var end = System.nanoTime() + time.toNanos();
-        var calls = new ArrayList<Future<Long>>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < CALLERS; i++) {
-                calls.add(threads.submit(caller(users, end)));
+            var count = 0L;
+            for (var calls : threads.invokeAll(Collections.nCopies(CALLERS, caller(users, end)))) {
+                count += calls.get();
             }
+            return count;
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("the calls failed", failure);
         }
-        var count = 0L;
-        for (var each : calls) {
-            count += result(each);
-        }
-        return count;
     }
 
     private static Callable<Long> caller(LongFunction<User> users, long endNanos) {
@@ -42,13 +39,5 @@ final class GrpcCallers {
             }
             return count;
         };
-    }
-
-    private static long result(Future<Long> calls) throws InterruptedException {
-        try {
-            return calls.get();
-        } catch (ExecutionException failure) {
-            throw new IllegalStateException("the calls failed", failure);
-        }
     }
 }

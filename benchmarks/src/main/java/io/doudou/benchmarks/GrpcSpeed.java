@@ -48,10 +48,10 @@ final class GrpcSpeed {
     static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {
         var port = ServerProcess.freePort();
         var directPort = ServerProcess.freePort();
-        try (var floor = floor(Map.of(FloorGrpc.PORT, "" + port));
-                var direct =
-                        floor(Map.of(FloorGrpc.PORT, "" + directPort, FloorGrpc.DIRECT, "true"));
-                var ours = ServerProcess.whole("users", Bench.SERVICE, Ask.getUser())) {
+        var directly = Map.of(FloorGrpc.PORT, "" + directPort, FloorGrpc.DIRECT, "true");
+        try (var floor = ServerProcess.whole("floor-grpc", Map.of(FloorGrpc.PORT, "" + port));
+                var direct = ServerProcess.whole("floor-grpc", directly);
+                var ours = ServerProcess.whole("users", Bench.SERVICE)) {
             var servers =
                     List.of(
                             new Served(ours, ours.port()),
@@ -63,10 +63,6 @@ final class GrpcSpeed {
             speed.servers("page", "PageUsers", page, WARM_UPS_LATER, servers);
             speed.clients(ours.port());
         }
-    }
-
-    private static ServerProcess floor(Map<String, String> variables) {
-        return ServerProcess.whole("floor-grpc", variables, Ask.getUser());
     }
 
     private void servers(

@@ -1,10 +1,8 @@
 package io.doudou.benchmarks;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -14,6 +12,8 @@ import java.util.regex.Pattern;
  * connection, several at a time, and compares the server's live heap before and after.
  */
 final class KeptMemory {
+
+    private static final int CALLS = 1_000_000;
 
     /** The number of calls in flight. */
     private static final int TOGETHER = 50;
@@ -29,44 +29,32 @@ final class KeptMemory {
 
     private KeptMemory() {}
 
-    /**
-     * @param calls the number of calls made
-     * @param kilobytes the growth of the live heap; 0 if it shrank
-     */
-    record Kept(int calls, double kilobytes) {}
-
-    /** Measures the memory that a server retains after {@code calls} calls. */
-    static Kept of(ServerProcess server, int calls) throws IOException {
+    static void measure(ServerProcess server, Report report) throws IOException {
+        report.tell("memory: " + CALLS + " calls on one connection");
+        var residentMb = server.residentMb();
         try (var connection = new Connection(server)) {
-            connection.call(Math.min(WARM, calls / 4));
+            connection.call(WARM);
             var before = liveBytes(server);
-            var made = connection.call(calls);
-            return new Kept(made, Math.max(0, liveBytes(server) - before) / KB);
+            var made = connection.call(CALLS);
+            var keptKb = Math.max(0, liveBytes(server) - before) / KB;
+            report.line(
+                    "%-28s %.0f KB of heap more after %d calls, %.0f MB resident before, %.0f"
+                        + " after",
+                    "one connection", keptKb, made, residentMb, server.residentMb());
+            report.key("rpc.memory.million.kb", keptKb * CALLS / made);
         }
     }
 
     /** The live heap after a full collection. */
     private static double liveBytes(ServerProcess server) {
-        try {
-            var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-            var builder = new ProcessBuilder(jcmd, "" + server.pid(), "GC.class_histogram");
-            var process = builder.redirectErrorStream(true).start();
-            try (var out = process.getInputStream()) {
-                return number(TOTAL, new String(out.readAllBytes(), UTF_8));
-            } finally {
-                process.destroyForcibly();
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException("this bench needs jcmd of the JDK", failure);
+        var jcmd = Path.of(ServerProcess.JAVA).resolveSibling("jcmd").toString();
+        var builder = new ProcessBuilder(jcmd, "" + server.pid(), "GC.class_histogram");
+        var histogram = Programs.output(builder.redirectErrorStream(true));
+        var total = TOTAL.matcher(histogram);
+        if (!total.find()) {
+            throw new IllegalStateException("jcmd printed no total:\n" + histogram);
         }
-    }
-
-    private static double number(Pattern pattern, String text) {
-        return pattern.matcher(text)
-                .results()
-                .mapToDouble(match -> Double.parseDouble(match.group(1)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no " + pattern + " in\n" + text));
+        return Double.parseDouble(total.group(1));
     }
 
     /** One connection that speaks go-micro's header protocol. */

@@ -69,7 +69,7 @@ final class KilledNodes {
         var clients = new ArrayList<Registry>();
         var environment = new HashMap<>(meeting.environment(0));
         environment.put("GDD_SERVICE_NAME", service);
-        try (var node = ServerProcess.whole("users", environment, Ask.getUser())) {
+        try (var node = ServerProcess.whole("users", environment)) {
             for (int i = 1; i <= CLIENTS; i++) {
                 clients.add(meeting.open(i));
             }

@@ -37,8 +37,8 @@ final class Main {
             case "heavy" -> heavy(rest);
             case "busy" -> BusyCores.compute();
             case "feed" -> Application.from(rest).serve(FeedRoutes.of(new Ticks())).run();
-            case "lonely" -> LonelyBench.run(Arrays.asList(rest));
-            case "lonely-systems" -> LonelySystems.run(Arrays.asList(rest));
+            case "lonely" -> RpcBench.runMulticast(Arrays.asList(rest));
+            case "lonely-systems" -> SystemsBench.runMulticast(Arrays.asList(rest));
             case "zookeeper" -> ZooKeeperHost.run(rest[0], rest[1]);
             case "gossip-nodes" -> GossipNodes.run(rest);
             case "floor" -> FloorServer.run(number("--port", rest));

@@ -19,6 +19,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class NodeCluster implements AutoCloseable {
 
+    /** The settings that keep a gossip member on the loopback interface. */
+    static final Map<String, String> ON_LOOPBACK =
+            Map.of("GDD_MEM_HOST", "127.0.0.1", "GDD_MEM_BIND", "127.0.0.1");
+
     private static final String SERVICE = "usersvc";
     private static final Duration FOUND_MAX = Duration.ofSeconds(20);
     private static final Duration RETRY = Duration.ofMillis(50);
@@ -56,25 +60,14 @@ final class NodeCluster implements AutoCloseable {
 
     private ServerProcess process(int number) {
         var environment = new HashMap<>(settings);
-        environment.putAll(
-                Map.of(
-                        "GDD_HOST",
-                        "127.0.0.1",
-                        "GDD_MODE",
-                        "micro",
-                        "GDD_MEM_HOST",
-                        "127.0.0.1",
-                        "GDD_MEM_BIND",
-                        "127.0.0.1",
-                        "GDD_MEM_NAME",
-                        "node" + number,
-                        "GDD_MEM_PORT",
-                        number == 0 ? "" + seed : "0",
-                        "GDD_MEM_SEED",
-                        number == 0 ? "" : "127.0.0.1:" + seed,
-                        "GDD_SERVICE_NAME",
-                        SERVICE));
-        return ServerProcess.start(server, List.of(), environment, Ask.getUser());
+        environment.putAll(ON_LOOPBACK);
+        environment.put("GDD_HOST", "127.0.0.1");
+        environment.put("GDD_MODE", "micro");
+        environment.put("GDD_MEM_NAME", "node" + number);
+        environment.put("GDD_MEM_PORT", number == 0 ? "" + seed : "0");
+        environment.put("GDD_MEM_SEED", number == 0 ? "" : "127.0.0.1:" + seed);
+        environment.put("GDD_SERVICE_NAME", SERVICE);
+        return ServerProcess.start(server, environment);
     }
 
     ServerProcess node(int number) {

@@ -20,9 +20,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class NodesProcess implements AutoCloseable {
 
-    private static final Duration STOP_MAX = Duration.ofSeconds(10);
-    private static final Duration BUILD_MAX = Duration.ofMinutes(2);
-
     /** More than any command may take, since the members themselves give up sooner. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
 
@@ -47,27 +44,8 @@ final class NodesProcess implements AutoCloseable {
     /** Starts memberlist members with its LAN settings. Needs Go. */
     static NodesProcess original(String meta, boolean alone) {
         var program = BUILDS.resolve("nodes").toAbsolutePath();
-        build(program);
+        Programs.buildGo(Path.of("benchmarks/src/main/go"), program);
         return start("memberlist, lan", List.of(program.toString(), meta), alone);
-    }
-
-    private static void build(Path program) {
-        try {
-            var builder = new ProcessBuilder("go", "build", "-o", program.toString(), ".");
-            builder.directory(Path.of("benchmarks/src/main/go").toFile()).inheritIO();
-            var build = builder.start();
-            if (!build.waitFor(BUILD_MAX.toSeconds(), TimeUnit.SECONDS)) {
-                build.destroyForcibly();
-                throw new IllegalStateException("go build took longer than " + BUILD_MAX);
-            }
-            if (build.exitValue() != 0) {
-                throw new IllegalStateException("go build failed in " + builder.directory());
-            }
-        } catch (IOException missing) {
-            throw new UncheckedIOException("this bench needs Go: see https://go.dev/dl", missing);
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException(stopped);
-        }
     }
 
     private static NodesProcess start(String name, List<String> program, boolean alone) {
@@ -137,13 +115,6 @@ final class NodesProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
-        try {
-            if (!process.waitFor(STOP_MAX.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException stopped) {
-            process.destroyForcibly();
-        }
+        Programs.stop(process);
     }
 }

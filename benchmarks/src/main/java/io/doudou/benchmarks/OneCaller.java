@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 
 /**
  * Measures call latency with a single caller, and so a single connection. Doudou and go-micro take
@@ -28,38 +27,41 @@ final class OneCaller {
 
     private final long[] nanos = new long[CALLS_MAX];
     private final RpcPlan plan;
-    private final Consumer<String> tell;
+    private final Report report;
 
-    OneCaller(RpcPlan plan, Consumer<String> tell) {
+    OneCaller(RpcPlan plan, Report report) {
         this.plan = plan;
-        this.tell = tell;
+        this.report = report;
     }
 
-    /** Medians over all turns, in microseconds. */
-    record Latency(double p50, double p99) {
-        private static Latency median(List<Latency> turns) {
-            return new Latency(
-                    Figures.median(turns.stream().map(Latency::p50).toList()),
-                    Figures.median(turns.stream().map(Latency::p99).toList()));
-        }
-    }
+    /** The latency of the calls of one turn, in microseconds. */
+    private record Latency(double p50, double p99) {}
 
-    /** The latencies of Doudou and go-micro. */
-    record Outcome(Latency ours, Latency original) {}
-
-    Outcome measure(ServerProcess users, ServerProcess originalUsers) {
-        try (var application = Application.with(calling("mucp://" + MicroProgram.address(users)))) {
+    void measure(ServerProcess users, ServerProcess originalUsers) {
+        try (var application = Application.with(calling("mucp://" + users.address()))) {
             var client = UserServiceClient.of(application.client("usersvc"));
             turn(client);
             var ours = new ArrayList<Latency>();
             var originals = new ArrayList<Latency>();
             for (int i = 0; i < plan.slices(); i++) {
-                tell.accept("one caller: turn " + (i + 1) + " of " + plan.slices());
+                report.tell("one caller: turn " + (i + 1) + " of " + plan.slices());
                 ours.add(turn(client));
                 originals.add(original(originalUsers));
             }
-            return new Outcome(Latency.median(ours), Latency.median(originals));
+            var own = report("one caller", ours);
+            var original = report("one caller, go-micro", originals);
+            report.key("rpc.p50.us", own.p50());
+            report.key("rpc.p50.ratio.gomicro", own.p50() / original.p50());
+            report.key("rpc.p99.us", own.p99());
         }
+    }
+
+    /** Reports and returns the medians of all turns. */
+    private Latency report(String name, List<Latency> turns) {
+        var p50 = Figures.median(turns, Latency::p50);
+        var p99 = Figures.median(turns, Latency::p99);
+        report.line("%-28s p50 %6.0f us  p99 %6.0f us", name, p50, p99);
+        return new Latency(p50, p99);
     }
 
     /** Settings of a program that finds the users at these addresses. */
@@ -92,8 +94,7 @@ final class OneCaller {
     private Latency original(ServerProcess users) {
         var seconds = Long.toString(Math.max(1, plan.calls().toSeconds()));
         var numbers =
-                MicroProgram.numbers(
-                        "calls", "--nodes", MicroProgram.address(users), "--seconds", seconds);
+                MicroProgram.numbers("calls", "--nodes", users.address(), "--seconds", seconds);
         return new Latency(numbers[0], numbers[1]);
     }
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * An open-loop load generator: sends requests at a steady rate, regardless of earlier ones, and
@@ -61,9 +60,7 @@ final class PacedRequests implements AutoCloseable {
     private void run() {
         var everyNanos = Duration.ofSeconds(1).toNanos() / kind.perSecond();
         for (var due = System.nanoTime(); !stopped; due += everyNanos) {
-            for (var left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-                LockSupport.parkNanos(left);
-            }
+            Pause.until(due);
             var begin = due;
             threads.execute(() -> ask(begin));
         }
@@ -102,11 +99,7 @@ final class PacedRequests implements AutoCloseable {
     /** Sends no more requests, waits for the responses, and returns what was recorded. */
     Outcome stop() throws IOException {
         sendNoMore();
-        try {
-            pace.join();
-        } catch (InterruptedException inAHurry) {
-            Thread.currentThread().interrupt();
-        }
+        Pause.untilEnded(pace);
         threads.close();
         for (var connection = idle.poll(); connection != null; connection = idle.poll()) {
             connection.close();

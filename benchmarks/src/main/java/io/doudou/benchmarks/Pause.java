@@ -3,18 +3,29 @@ package io.doudou.benchmarks;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sleeps without a checked exception. */
+/** Sleeps and waits without a checked exception; an interrupt ends the wait and stays set. */
 final class Pause {
 
     private Pause() {}
 
-    /** Returns after this time, or as soon as the thread is interrupted. */
     static void of(Duration time) {
-        var end = System.nanoTime() + time.toNanos();
-        var left = time.toNanos();
+        until(System.nanoTime() + time.toNanos());
+    }
+
+    /** Returns when {@link System#nanoTime} has reached this value. */
+    static void until(long nanos) {
+        var left = nanos - System.nanoTime();
         while (left > 0 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(left);
-            left = end - System.nanoTime();
+            left = nanos - System.nanoTime();
+        }
+    }
+
+    static void untilEnded(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException inAHurry) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.benchmarks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -8,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -39,8 +40,8 @@ final class ReloadTime {
         try {
             return Figures.median(seconds(project, port, log));
         } finally {
-            stop(process);
-            delete(folder);
+            Programs.stop(process);
+            Programs.delete(folder);
         }
     }
 
@@ -71,7 +72,7 @@ final class ReloadTime {
 
     private static String answer(int port) {
         try (var in = URI.create("http://127.0.0.1:" + port + "/user?id=1").toURL().openStream()) {
-            return new String(in.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), UTF_8);
         } catch (IOException notYet) {
             return "";
         }
@@ -87,24 +88,5 @@ final class ReloadTime {
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(more);
         return builder.start();
-    }
-
-    private static void stop(Process process) {
-        process.destroy();
-        try {
-            if (!process.waitFor(20, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException stopped) {
-            process.destroyForcibly();
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.doudou.benchmarks;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,19 +42,29 @@ final class Report {
     }
 
     /** The system load average at the start and now. */
-    String loads() {
+    private String loads() {
         return String.format(Locale.ROOT, "load %.1f to %.1f", beginLoad, load());
     }
 
-    /** The system load average. */
-    static double load() {
+    private static double load() {
         return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     }
 
-    /** Prints the results, and returns all output except progress messages. */
-    List<String> end() {
+    /** Prints the results. */
+    void end() {
         keys.forEach((name, value) -> line("%s=%.3f", name, value));
-        return lines;
+    }
+
+    /** Prints the results, and writes them into the table if the arguments ask for it. */
+    void end(List<String> arguments) throws IOException {
+        end();
+        Results.keep(arguments, loads(), lines);
+    }
+
+    /** As {@link #end(List)}; the table also names the load generator. */
+    void end(List<String> arguments, Loader loader) throws IOException {
+        end();
+        Results.keep(arguments, loader.name() + ", " + loads(), lines);
     }
 
     /** Includes a line that another process's report printed. */

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Measures the cost of an HTTP gateway that makes one call per request. Three gateways take turns:
@@ -28,41 +26,46 @@ final class RpcFronts {
 
     private final RpcPlan plan;
     private final Loader loader;
-    private final Consumer<String> tell;
+    private final Report report;
 
-    RpcFronts(RpcPlan plan, Loader loader, Consumer<String> tell) {
+    RpcFronts(RpcPlan plan, Loader loader, Report report) {
         this.plan = plan;
         this.loader = loader;
-        this.tell = tell;
+        this.report = report;
     }
 
-    /**
-     * The results of the three gateways.
-     *
-     * @param warmed how many warm-up requests each had served
-     */
-    record Outcome(Figures rpc, Figures rest, Figures original, List<Long> warmed) {}
-
-    Outcome measure(ServerProcess users, ServerProcess originalUsers) {
+    void measure(ServerProcess users, ServerProcess originalUsers) {
         try (var rpc = front("mucp", users);
                 var rest = front("http", users);
                 var original = MicroProgram.gateway(originalUsers)) {
-            var fronts = List.of(rpc, rest, original);
-            var warmed = warmed(fronts);
-            var slices = slices(fronts);
-            return new Outcome(
-                    figures("front, RPC", slices.get(0), rpc),
-                    figures("front, REST", slices.get(1), rest),
-                    figures("front, go-micro", slices.get(2), original),
-                    warmed);
+            var warmed = warmed(List.of(rpc, rest, original));
+            report.tell("fronts: " + plan.slices() + " slices each");
+            var sides =
+                    List.of(
+                            new Comparison.Side("front, RPC", rpc),
+                            new Comparison.Side("front, REST", rest),
+                            new Comparison.Side("front, go-micro", original));
+            var comparison = new Comparison(loader, Ask.postPage());
+            report(comparison.measure(sides, plan.slices(), plan.slice()), warmed);
         }
     }
 
-    /** Warms up in turns, until each has served enough requests or the time is over. */
+    private void report(List<Figures> figures, List<Long> warmed) {
+        figures.forEach(each -> report.line("%s", each.line()));
+        report.line(
+                "%-28s by RPC %d requests, by REST %d, by go-micro %d",
+                "fronts warmed with", warmed.get(0), warmed.get(1), warmed.get(2));
+        var micros = figures.get(0).cpuMicrosPerRequest();
+        report.key("rpc.front.us", micros);
+        report.key("rpc.front.ratio.gomicro", micros / figures.get(2).cpuMicrosPerRequest());
+        report.key("rpc.front.ratio.rest", micros / figures.get(1).cpuMicrosPerRequest());
+    }
+
+    /** Warms up in turns, until the JVMs have served enough; returns each gateway's requests. */
     private List<Long> warmed(List<ServerProcess> fronts) {
         var answered = new ArrayList<>(Collections.nCopies(fronts.size(), 0L));
         for (int turn = 0; turn < WARM_TURNS_MAX && isCold(answered); turn++) {
-            tell.accept("fronts: warm up, having answered " + answered);
+            report.tell("fronts: warm up, having answered " + answered);
             for (int i = 0; i < fronts.size(); i++) {
                 if (answered.get(i) < WARM_REQUESTS && (turn == 0 || i < COMPILING)) {
                     var load = loader.run(fronts.get(i).port(), Ask.postPage(), plan.warm());
@@ -79,31 +82,7 @@ final class RpcFronts {
 
     private static ServerProcess front(String protocol, ServerProcess users) {
         var environment = new HashMap<>(Bench.SERVICE);
-        environment.put("USERSVC", protocol + "://" + MicroProgram.address(users));
-        return ServerProcess.start("front", List.of(), Map.copyOf(environment), Ask.postPage());
-    }
-
-    /** Alternates the order, so that changes in the machine's load affect all alike. */
-    private List<List<Figures.Slice>> slices(List<ServerProcess> fronts) {
-        var slices = new ArrayList<List<Figures.Slice>>();
-        fronts.forEach(front -> slices.add(new ArrayList<>()));
-        for (int turn = 0; turn < plan.slices(); turn++) {
-            tell.accept("fronts: slice " + (turn + 1) + " of " + plan.slices());
-            for (int i = 0; i < fronts.size(); i++) {
-                int at = turn % 2 == 0 ? i : fronts.size() - 1 - i;
-                slices.get(at).add(slice(fronts.get(at)));
-            }
-        }
-        return slices;
-    }
-
-    private Figures.Slice slice(ServerProcess front) {
-        var before = front.cpu();
-        var load = loader.run(front.port(), Ask.postPage(), plan.slice());
-        return new Figures.Slice(load, front.cpu().minus(before));
-    }
-
-    private static Figures figures(String name, List<Figures.Slice> slices, ServerProcess front) {
-        return new Figures(name, slices, front.residentMb());
+        environment.put("USERSVC", protocol + "://" + users.address());
+        return ServerProcess.start("front", List.of(), environment, Ask.postPage());
     }
 }

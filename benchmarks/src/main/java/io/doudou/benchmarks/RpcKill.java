@@ -3,7 +3,7 @@ package io.doudou.benchmarks;
 import io.doudou.app.Application;
 
 import java.io.IOException;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,45 +15,37 @@ final class RpcKill {
 
     private static final int RATE = 100;
 
-    private final RpcPlan plan;
+    private RpcKill() {}
 
-    RpcKill(RpcPlan plan) {
-        this.plan = plan;
-    }
-
-    /** The failed and total calls, and Doudou's first failures. */
-    record Outcome(
-            long made,
-            long failed,
-            long originalMade,
-            long originalFailed,
-            List<String> failures) {}
-
-    Outcome measure() throws IOException {
+    /** Calls for the given time; the nodes are killed after a quarter of it. */
+    static void measure(Duration time, Report report) throws IOException {
+        report.tell("two nodes for " + time.toSeconds() + " s, of which one is killed");
         try (var kept = ours();
                 var killed = ours();
                 var originalKept = MicroProgram.users();
                 var originalKilled = MicroProgram.users()) {
-            var addresses =
-                    "mucp://%s,mucp://%s"
-                            .formatted(MicroProgram.address(kept), MicroProgram.address(killed));
+            var addresses = "mucp://%s,mucp://%s".formatted(kept.address(), killed.address());
             try (var application = Application.with(OneCaller.calling(addresses));
                     var calls = calls(application)) {
-                var original = steady(originalKept, originalKilled);
-                Pause.of(plan.kill().dividedBy(4));
+                var original = steady(originalKept, originalKilled, time);
+                Pause.of(time.dividedBy(4));
                 killed.signal("KILL");
                 originalKilled.signal("KILL");
-                Pause.of(plan.kill().dividedBy(4).multipliedBy(3));
+                Pause.of(time.dividedBy(4).multipliedBy(3));
                 calls.stop();
-                var numbers = original.join();
-                return new Outcome(
-                        calls.made(),
-                        calls.failed() + calls.unknown(),
-                        (long) numbers[0],
-                        (long) numbers[1],
-                        calls.failures());
+                report(calls, original.join(), report);
             }
         }
+    }
+
+    /** Go-micro's numbers are the calls that it made, and those that failed. */
+    private static void report(SteadyCalls calls, double[] original, Report report) {
+        calls.failures().forEach(failure -> report.line("  %s", failure));
+        report.line(
+                "%-28s %d of %d calls failed; go-micro: %.0f of %.0f",
+                "one of two nodes killed", calls.lost(), calls.made(), original[1], original[0]);
+        report.key("rpc.kill.failed", (double) calls.lost());
+        report.key("rpc.kill.failed.gomicro", original[1]);
     }
 
     private static SteadyCalls calls(Application application) {
@@ -63,22 +55,16 @@ final class RpcKill {
     }
 
     private static ServerProcess ours() {
-        return ServerProcess.start(
-                "users", List.of(), Map.of("GDD_HOST", "127.0.0.1"), Ask.getUser());
+        return ServerProcess.start("users", Map.of("GDD_HOST", "127.0.0.1"));
     }
 
-    private CompletableFuture<double[]> steady(ServerProcess kept, ServerProcess killed) {
-        var nodes = MicroProgram.address(kept) + "," + MicroProgram.address(killed);
-        var seconds = Long.toString(plan.kill().toSeconds());
-        return CompletableFuture.supplyAsync(
-                () ->
-                        MicroProgram.numbers(
-                                "steady",
-                                "--nodes",
-                                nodes,
-                                "--seconds",
-                                seconds,
-                                "--rate",
-                                "" + RATE));
+    private static CompletableFuture<double[]> steady(
+            ServerProcess kept, ServerProcess killed, Duration time) {
+        var nodes = kept.address() + "," + killed.address();
+        var seconds = Long.toString(time.toSeconds());
+        String[] arguments = {
+            "steady", "--nodes", nodes, "--seconds", seconds, "--rate", "" + RATE
+        };
+        return CompletableFuture.supplyAsync(() -> MicroProgram.numbers(arguments));
     }
 }

@@ -1,6 +1,7 @@
 package io.doudou.benchmarks;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The timing of the RPC benchmark: four minutes, or ten.
@@ -27,10 +28,11 @@ record RpcPlan(
         int posts,
         int firsts) {
 
-    /** The calls on one connection in the memory leak check, in every plan. */
-    static final int KEPT = 1_000_000;
+    static RpcPlan of(List<String> arguments) {
+        return arguments.contains("--quick") ? quick() : full();
+    }
 
-    static RpcPlan quick() {
+    private static RpcPlan quick() {
         return new RpcPlan(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(2),
@@ -43,7 +45,7 @@ record RpcPlan(
                 11);
     }
 
-    static RpcPlan full() {
+    private static RpcPlan full() {
         return new RpcPlan(
                 Duration.ofSeconds(15),
                 Duration.ofSeconds(4),

@@ -8,7 +8,6 @@ import io.doudou.selector.Selector;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,22 +27,21 @@ final class SelectionCost {
 
     private SelectionCost() {}
 
-    /** The cost of one selection. */
-    record Cost(double nanos, double bytes) {}
-
-    /** The costs by strategy name, the default first. */
-    static Map<String, Cost> measure() {
-        var costs = new LinkedHashMap<String, Cost>();
-        costs.put("round_robin", cost(Selector.roundRobin()));
-        costs.put("random", cost(Selector.random(new SplittableRandom(SEED))));
-        costs.put("smooth_weighted", cost(Selector.smoothWeighted()));
-        costs.put("least_loaded", cost(Selector.leastLoaded()));
+    static void measure(Report report) {
+        report.tell("chooses among 1,000 nodes");
+        measure("round_robin", Selector.roundRobin(), report);
+        measure("random", Selector.random(new SplittableRandom(SEED)), report);
+        measure("smooth_weighted", Selector.smoothWeighted(), report);
+        measure("least_loaded", Selector.leastLoaded(), report);
         var keyed = CallScope.NONE.with("x-user-id", "john");
-        costs.put("consistent_hash", keyed.call(() -> cost(Selector.consistentHash("x-user-id"))));
-        return costs;
+        keyed.call(
+                () -> {
+                    measure("consistent_hash", Selector.consistentHash("x-user-id"), report);
+                    return null;
+                });
     }
 
-    private static Cost cost(Selector selector) {
+    private static void measure(String name, Selector selector, Report report) {
         var nodes = IntStream.range(0, NODES).mapToObj(SelectionCost::node).toList();
         var times = new ArrayList<Double>();
         var garbage = new ArrayList<Double>();
@@ -59,9 +57,11 @@ final class SelectionCost {
             }
         }
         var warm = ROUNDS / 2;
-        return new Cost(
-                Figures.median(times.subList(warm, ROUNDS)),
-                Figures.median(garbage.subList(warm, ROUNDS)));
+        var nanos = Figures.median(times.subList(warm, ROUNDS));
+        var allocated = Figures.median(garbage.subList(warm, ROUNDS));
+        report.line("%-28s %7.1f ns, %5.1f bytes", "one of 1,000, " + name, nanos, allocated);
+        report.key("rpc.select." + name + ".ns", nanos);
+        report.key("rpc.select." + name + ".bytes", allocated);
     }
 
     /** As an attempt does it: choose, begin, end. */

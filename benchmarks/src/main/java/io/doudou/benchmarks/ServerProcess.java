@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -32,7 +31,6 @@ final class ServerProcess implements AutoCloseable {
     private static final int STARTS_MAX = 3;
     private static final String TAKEN = "Address already in use";
     private static final Duration START_MAX = Duration.ofMinutes(5);
-    private static final Duration STOP_MAX = Duration.ofSeconds(20);
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos();
     private static final byte[] OK = "HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII);
 
@@ -46,6 +44,11 @@ final class ServerProcess implements AutoCloseable {
         this.port = port;
         this.log = log;
         this.start = start;
+    }
+
+    /** Starts a server of this jar that serves {@code GET /user}, and waits until it responds. */
+    static ServerProcess start(String name, Map<String, String> environment) {
+        return start(name, List.of(), environment, Ask.getUser());
     }
 
     /**
@@ -64,15 +67,15 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Starts a server with all libraries of this jar, including those of external systems. */
-    static ServerProcess whole(String name, Map<String, String> environment, Ask ready) {
-        return program(name, part(JVM, name), environment, ready);
+    static ServerProcess whole(String name, Map<String, String> environment) {
+        return program(name, part(JVM, name), environment, Ask.getUser());
     }
 
     /** Starts a service of {@code benchmarks/peer}, which has libraries of its own. */
-    static ServerProcess peer(String name, Map<String, String> environment, Ask ready) {
+    static ServerProcess peer(String name, Map<String, String> environment) {
         var jar = jar().resolveSibling("../peer/target/peer.jar").normalize();
         var program = List.of("-jar", jar.toString());
-        return program("peer-" + name, java(JVM, program, name), environment, ready);
+        return program("peer-" + name, java(JVM, program, name), environment, Ask.getUser());
     }
 
     /**
@@ -114,7 +117,7 @@ final class ServerProcess implements AutoCloseable {
         return java(jvm, program(jar()), arguments);
     }
 
-    private static List<String> java(List<String> jvm, List<String> program, String... arguments) {
+    static List<String> java(List<String> jvm, List<String> program, String... arguments) {
         var command = new ArrayList<String>();
         command.add(JAVA);
         command.addAll(jvm);
@@ -154,15 +157,11 @@ final class ServerProcess implements AutoCloseable {
             throws IOException {
         var command = new ArrayList<>(program);
         command.addAll(List.of("--port", "" + port));
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.redirectOutput(log.toFile());
+        var builder = new ProcessBuilder(command).redirectOutput(log.toFile());
         builder.environment().putAll(environment);
         // For programs that have no flag --port.
         builder.environment().put("PORT", "" + port);
-        var process = builder.start();
-        // A measurement that is interrupted leaves no server behind.
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        return process;
+        return Programs.startServer(builder);
     }
 
     /** The packaged jar, whose manifest names its libraries: the end of the class path. */
@@ -202,6 +201,10 @@ final class ServerProcess implements AutoCloseable {
 
     int port() {
         return port;
+    }
+
+    String address() {
+        return "127.0.0.1:" + port;
     }
 
     long pid() {
@@ -255,15 +258,10 @@ final class ServerProcess implements AutoCloseable {
      * @return whether the process ended by itself; if not, it was killed
      */
     boolean stop() {
-        process.destroy();
+        var ended = Programs.stop(process);
         try {
-            var ended = process.waitFor(STOP_MAX.toSeconds(), TimeUnit.SECONDS);
-            process.destroyForcibly();
             Files.deleteIfExists(log);
             return ended;
-        } catch (InterruptedException stopped) {
-            process.destroyForcibly();
-            return false;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

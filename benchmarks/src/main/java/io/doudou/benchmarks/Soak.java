@@ -160,25 +160,20 @@ final class Soak {
     }
 
     private void tell(SteadyCalls gets, SteadyCalls posts) {
-        report.tell(
-                "%d calls made, %d lost"
-                        .formatted(gets.made() + posts.made(), lost(gets) + lost(posts)));
+        var made = gets.made() + posts.made();
+        report.tell("%d calls made, %d lost".formatted(made, gets.lost() + posts.lost()));
     }
 
     private void judge(String method, SteadyCalls calls) {
         report.line(
                 "%8d calls by %s, %d lost, the slowest took %d ms; %d more than the machine could"
                         + " take",
-                calls.made(), method, lost(calls), calls.slowest().toMillis(), calls.omitted());
-        if (lost(calls) > 0) {
-            var lost = lost(calls) + " calls by " + method + " were lost: " + calls.failures();
+                calls.made(), method, calls.lost(), calls.slowest().toMillis(), calls.omitted());
+        if (calls.lost() > 0) {
+            var lost = calls.lost() + " calls by " + method + " were lost: " + calls.failures();
             report.tell(lost);
             broken.add(lost);
         }
-    }
-
-    private static long lost(SteadyCalls calls) {
-        return calls.failed() + calls.unknown();
     }
 
     /** Waits until both processes are back at their earlier footprint. */

@@ -3,7 +3,6 @@ package io.doudou.benchmarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The configuration of a soak test.
@@ -25,17 +24,13 @@ record SoakPlan(Duration time, int callsPerSecond, boolean isWithNodes, List<Sys
      * @throws IllegalArgumentException when it is anything else
      */
     static SoakPlan of(List<String> arguments) {
+        var all = new ArrayList<>(List.of(NODES));
+        SystemKind.LOCKABLE.forEach(kind -> all.add(kind.label()));
+        var parts = Parts.selected(arguments, all);
         var numbers = new ArrayList<>(arguments);
-        var parts = new ArrayList<>(List.of(NODES));
-        SystemKind.LOCKABLE.stream().map(SoakPlan::name).forEach(parts::add);
-        int only = numbers.indexOf("--only");
-        if (only >= 0 && only + 1 < numbers.size()) {
-            var wanted = List.of(numbers.remove(only + 1).split(","));
-            numbers.remove(only);
-            if (!parts.containsAll(wanted)) {
-                throw new IllegalArgumentException("--only takes some of " + parts);
-            }
-            parts.retainAll(wanted);
+        var only = numbers.indexOf("--only");
+        if (only >= 0) {
+            numbers.subList(only, only + 2).clear();
         }
         var minutes = numbers.isEmpty() ? MINUTES : Double.parseDouble(numbers.getFirst());
         var calls = numbers.size() > 1 ? Integer.parseInt(numbers.get(1)) : CALLS_PER_SECOND;
@@ -43,10 +38,6 @@ record SoakPlan(Duration time, int callsPerSecond, boolean isWithNodes, List<Sys
                 Duration.ofSeconds(Math.round(minutes * 60)),
                 calls,
                 parts.contains(NODES),
-                SystemKind.LOCKABLE.stream().filter(kind -> parts.contains(name(kind))).toList());
-    }
-
-    private static String name(SystemKind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
+                SystemKind.LOCKABLE.stream().filter(kind -> parts.contains(kind.label())).toList());
     }
 }

@@ -32,7 +32,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Measures the latency and throughput of a streaming method over WebSocket, compared with a plain
@@ -60,15 +59,15 @@ final class SocketSpeed {
         var loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
         try (var service = service()) {
             var floor = floor(loops);
-            var netty = new ArrayList<Result>();
-            var doudou = new ArrayList<Result>();
+            var netty = new ArrayList<Speed>();
+            var doudou = new ArrayList<Speed>();
             // In turns, because a machine is not equally fast all the time.
             for (int round = 0; round < ROUNDS; round++) {
                 netty.add(speed.of("http://127.0.0.1:" + floor));
                 doudou.add(speed.of(service.address()));
             }
-            speed.tell("netty", netty);
-            speed.tell("doudou", doudou);
+            speed.report("netty", netty);
+            speed.report("doudou", doudou);
         } finally {
             loops.shutdownGracefully();
         }
@@ -122,9 +121,7 @@ final class SocketSpeed {
         }
     }
 
-    private record Result(double perSecond, double micros, double lateMicros) {}
-
-    private Result of(String address) throws InterruptedException {
+    private Speed of(String address) throws InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
             var answers = new Answers();
             var uri = URI.create(address.replaceFirst("http", "ws") + "/echo");
@@ -133,26 +130,17 @@ final class SocketSpeed {
             var nanos = singles(socket, answers);
             var perSecond = many(socket, answers);
             socket.abort();
-            return new Result(
-                    perSecond, nanos[nanos.length / 2] / 1e3, nanos[nanos.length * 99 / 100] / 1e3);
+            return Speed.of(perSecond, nanos);
         }
     }
 
-    /** The medians of all rounds. */
-    private void tell(String name, List<Result> results) {
-        var perSecond = median(results, Result::perSecond);
-        var micros = median(results, Result::micros);
-        var late = median(results, Result::lateMicros);
+    /** Reports the medians of all rounds. */
+    private void report(String name, List<Speed> rounds) {
+        var speed = Speed.median(rounds);
         report.line(
                 "%-9s %8.0f messages/s there and back; one alone %6.1f us, p99 %7.1f us",
-                name, perSecond, micros, late);
-        report.key("websocket." + name + ".persec", perSecond);
-        report.key("websocket." + name + ".us", micros);
-        report.key("websocket." + name + ".p99.us", late);
-    }
-
-    private static double median(List<Result> results, ToDoubleFunction<Result> part) {
-        return results.stream().mapToDouble(part).sorted().toArray()[results.size() / 2];
+                name, speed.perSecond(), speed.micros(), speed.p99Micros());
+        speed.addTo(report, "websocket." + name);
     }
 
     /** The sorted round-trip times of messages that are sent one at a time. */

@@ -28,8 +28,7 @@ final class StartTime {
             train(cache);
             return medianMs(List.of("-XX:AOTCache=" + cache));
         } finally {
-            Files.deleteIfExists(cache);
-            Files.deleteIfExists(folder);
+            Programs.delete(folder);
         }
     }
 

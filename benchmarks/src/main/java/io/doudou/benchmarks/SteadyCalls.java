@@ -10,7 +10,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Makes calls at a steady rate, regardless of earlier ones, and counts them. At most {@link
@@ -49,9 +48,7 @@ final class SteadyCalls implements AutoCloseable {
 
     private void run() {
         for (var next = System.nanoTime(); !stopped; next += everyNanos) {
-            for (var left = next - System.nanoTime(); left > 0; left = next - System.nanoTime()) {
-                LockSupport.parkNanos(left);
-            }
+            Pause.until(next);
             if (free.tryAcquire()) {
                 threads.execute(this::call);
             } else {
@@ -87,11 +84,7 @@ final class SteadyCalls implements AutoCloseable {
     /** Makes no more calls, and waits for those that run. */
     void stop() {
         stopped = true;
-        try {
-            pace.join();
-        } catch (InterruptedException inAHurry) {
-            Thread.currentThread().interrupt();
-        }
+        Pause.untilEnded(pace);
         threads.close();
     }
 
@@ -108,8 +101,14 @@ final class SteadyCalls implements AutoCloseable {
         return failed.sum();
     }
 
+    /** The number of calls that may have run, but got no response. */
     long unknown() {
         return unknown.sum();
+    }
+
+    /** The number of calls without a result, for any reason. */
+    long lost() {
+        return failed() + unknown();
     }
 
     Duration slowest() {

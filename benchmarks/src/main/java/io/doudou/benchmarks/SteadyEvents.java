@@ -158,10 +158,6 @@ final class SteadyEvents implements AutoCloseable {
     @Override
     public void close() {
         isStopped = true;
-        try {
-            thread.join();
-        } catch (InterruptedException inAHurry) {
-            Thread.currentThread().interrupt();
-        }
+        Pause.untilEnded(thread);
     }
 }

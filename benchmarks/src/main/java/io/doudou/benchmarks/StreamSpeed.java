@@ -27,7 +27,7 @@ final class StreamSpeed {
     private static final int SINGLE = 1_000;
     private static final int PAUSE_MICROS = 1_000;
 
-    private static final Ask READY = new Ask("GET", "/ticks?count=1&pauseMicros=0", "");
+    private static final Ask READY = Ask.get("/ticks?count=1&pauseMicros=0");
 
     private final int count;
     private final Report report;
@@ -39,7 +39,7 @@ final class StreamSpeed {
 
     void measure() throws IOException {
         try (var server = ServerProcess.start("feed", List.of(), Bench.SERVICE, READY)) {
-            var address = MicroProgram.address(server);
+            var address = server.address();
             report.key("rpc.stream.persec", typed("lines", "http://" + address));
             report.key("rpc.stream.mucp.persec", typed("go-micro's form", "mucp://" + address));
             report.key("rpc.stream.events.persec", events(server.port()));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The external servers (registries and brokers), and how each is started. */
@@ -172,6 +173,11 @@ enum SystemKind {
     SystemKind(String program, String ready) {
         this.program = program;
         this.ready = ready;
+    }
+
+    /** Its name in settings, arguments and reports. */
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The name of its executable. */

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,22 +37,22 @@ final class SystemProcess implements AutoCloseable {
         this.process = started(password);
     }
 
-    /** Starts a server without a password; empty if it is not installed. */
-    static Optional<SystemProcess> start(SystemKind kind) {
-        return start(kind, "");
-    }
-
-    /** Starts a server that requires the password, unless that is empty. */
-    static Optional<SystemProcess> start(SystemKind kind, String password) {
-        return program(kind.program())
-                .map(
-                        path -> {
-                            try {
-                                return new SystemProcess(kind, path, password);
-                            } catch (IOException failure) {
-                                throw new UncheckedIOException(failure);
-                            }
-                        });
+    /**
+     * Starts a server; if it is not installed, says so in the report and returns empty.
+     *
+     * @param password empty for a server that requires none
+     */
+    static Optional<SystemProcess> start(SystemKind kind, String password, Report report) {
+        var program = program(kind.program());
+        if (program.isEmpty()) {
+            report.tell(kind.label() + " is left out; dev/tools installs it");
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new SystemProcess(kind, program.get(), password));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private static Optional<Path> program(String name) {
@@ -80,8 +79,8 @@ final class SystemProcess implements AutoCloseable {
     }
 
     /** Deletes the data of the stopped server. */
-    void forget(String password) throws IOException {
-        delete(data(password));
+    void forget(String password) {
+        Programs.delete(data(password));
     }
 
     private Path data(String password) {
@@ -93,13 +92,7 @@ final class SystemProcess implements AutoCloseable {
         var data = Files.createDirectories(data(password));
         var command = new ArrayList<>(List.of(kind.starter(program)));
         command.addAll(kind.arguments(port, data, password));
-        var started =
-                new ProcessBuilder(command)
-                        .directory(data.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        // A measurement that is interrupted leaves no server behind.
-        Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
+        var started = Programs.startServer(new ProcessBuilder(command).directory(data.toFile()));
         awaitLine(started, kind.ready());
         return started;
     }
@@ -132,16 +125,6 @@ final class SystemProcess implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        try {
-            delete(folder);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        }
+        Programs.delete(folder);
     }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,7 +81,7 @@ final class SystemSoak implements AutoCloseable {
     private volatile long backNanos = System.nanoTime();
 
     private SystemSoak(SystemKind kind, SystemProcess server, int turn, Report report) {
-        this.name = kind.name().toLowerCase(Locale.ROOT);
+        this.name = kind.label();
         this.server = server;
         this.report = report;
         this.turn = turn;
@@ -108,7 +107,7 @@ final class SystemSoak implements AutoCloseable {
      * @param turn the first failure to inject, so that different systems fail differently
      */
     static Optional<SystemSoak> start(SystemKind kind, int turn, Report report) {
-        return SystemProcess.start(kind, RIGHT)
+        return SystemProcess.start(kind, RIGHT, report)
                 .map(server -> new SystemSoak(kind, server, turn, report));
     }
 
@@ -232,7 +231,7 @@ final class SystemSoak implements AutoCloseable {
         require(
                 events.isComplete(ARRIVED_MAX),
                 events.missing() + " events were lost: " + events.missingText());
-        var lost = calls.failed() + calls.unknown();
+        var lost = calls.lost();
         require(lost == 0, lost + " calls were lost: " + calls.failures());
         report.line(
                 "%8d calls found by %s, %d lost, %d refused while it was away",

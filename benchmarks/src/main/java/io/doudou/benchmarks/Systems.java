@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 
@@ -82,24 +81,17 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
         var systems = new Systems(new ArrayList<>(), new ArrayList<>());
         systems.meetings.add(gossip());
         for (var kind : kinds) {
-            systems.add(kind.name().toLowerCase(Locale.ROOT), kind, report);
+            SystemProcess.start(kind, "", report).ifPresent(server -> systems.add(kind, server));
         }
         return systems;
     }
 
     private static Meeting gossip() throws IOException {
         var port = "" + ServerProcess.freePort();
-        return new Meeting(
-                GOSSIP,
-                Map.of(
-                        "GDD_MEM_HOST",
-                        "127.0.0.1",
-                        "GDD_MEM_BIND",
-                        "127.0.0.1",
-                        "GDD_MEM_PORT",
-                        port,
-                        "GDD_MEM_SEED",
-                        "127.0.0.1:" + port));
+        var environment = new HashMap<>(NodeCluster.ON_LOOPBACK);
+        environment.put("GDD_MEM_PORT", port);
+        environment.put("GDD_MEM_SEED", "127.0.0.1:" + port);
+        return new Meeting(GOSSIP, environment);
     }
 
     /** For use in a {@link LonelyNetwork}, because multicast reaches every program. */
@@ -107,23 +99,17 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
         return new Systems(List.of(new Meeting("mdns", LonelyNetwork.SETTINGS)), List.of());
     }
 
-    private void add(String name, SystemKind kind, Report report) {
-        var server = SystemProcess.start(kind);
-        if (server.isEmpty()) {
-            report.tell(name + " is left out; dev/tools installs it");
+    private void add(SystemKind kind, SystemProcess server) {
+        servers.add(server);
+        var environment = new HashMap<String, String>();
+        environment.put("GDD_REGISTRY_ADDRESS", server.address());
+        environment.put("GDD_BROKER_ADDRESS", server.address());
+        if (kind == SystemKind.PUBSUB) {
+            // Every program reads it, and refuses one that is a URL.
+            environment.put("PUBSUB_EMULATOR_HOST", server.address());
+            environment.put("GDD_PUBSUB_PROJECT", "bench");
         }
-        for (var started : server.stream().toList()) {
-            servers.add(started);
-            var environment = new HashMap<String, String>();
-            environment.put("GDD_REGISTRY_ADDRESS", started.address());
-            environment.put("GDD_BROKER_ADDRESS", started.address());
-            if (kind == SystemKind.PUBSUB) {
-                // Every program reads it, and refuses one that is a URL.
-                environment.put("PUBSUB_EMULATOR_HOST", started.address());
-                environment.put("GDD_PUBSUB_PROJECT", "bench");
-            }
-            meetings.add(new Meeting(name, environment));
-        }
+        meetings.add(new Meeting(kind.label(), environment));
     }
 
     @Override

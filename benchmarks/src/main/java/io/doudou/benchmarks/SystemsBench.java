@@ -1,9 +1,7 @@
 package io.doudou.benchmarks;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -17,32 +15,24 @@ import java.util.stream.Collectors;
  */
 final class SystemsBench {
 
+    /** The parts, in the order in which they run. */
+    private static final List<Part> PARTS =
+            List.of(
+                    new Part("registries", RegistrySpeed::measure),
+                    new Part("killed", KilledNodes::measure),
+                    new Part("brokers", BrokersSpeed::measure),
+                    new Part("gosd", GosdSpeed::measure),
+                    new Part("proto", ProtoSpeed::measure),
+                    new Part("grpc", GrpcSpeed::measure),
+                    new Part("websocket", SocketSpeed::measure));
+
     private SystemsBench() {}
 
-    /** The parts of the benchmark, in the order in which they run. */
-    private enum Part {
-        REGISTRIES(RegistrySpeed::measure),
-        KILLED(KilledNodes::measure),
-        BROKERS(BrokersSpeed::measure),
-        GOSD(GosdSpeed::measure),
-        PROTO(ProtoSpeed::measure),
-        GRPC(GrpcSpeed::measure),
-        WEBSOCKET(SocketSpeed::measure);
+    /** A part of the benchmark, with its name for {@code --only}. */
+    private record Part(String name, Measurement measurement) {}
 
-        @SuppressWarnings("ImmutableEnumChecker") // Each question is a method.
-        private final Question question;
-
-        Part(Question question) {
-            this.question = question;
-        }
-
-        private String shown() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    private interface Question {
-        void answer(SystemsPlan plan, Report report) throws IOException, InterruptedException;
+    private interface Measurement {
+        void run(SystemsPlan plan, Report report) throws IOException, InterruptedException;
     }
 
     static void run(List<String> arguments) throws IOException, InterruptedException {
@@ -50,17 +40,28 @@ final class SystemsBench {
         var plan = SystemsPlan.of(arguments);
         var report = new Report();
         for (var part : chosen(plan)) {
-            report.tell(part.shown());
-            part.question.answer(plan, report);
+            report.tell(part.name());
+            part.measurement().run(plan, report);
         }
-        Results.keep(arguments, report.loads(), report.end());
+        report.end(arguments);
+    }
+
+    /** Runs one part for multicast DNS; this process is in a {@link LonelyNetwork}. */
+    static void runMulticast(List<String> arguments) throws InterruptedException {
+        Logger.getLogger("").setLevel(Level.WARNING);
+        var report = new Report();
+        if (arguments.getFirst().equals("killed")) {
+            KilledNodes.measure(Systems.multicast(), report);
+        } else {
+            RegistrySpeed.measure(Systems.multicast(), SystemsPlan.of(arguments), report);
+        }
+        report.end();
     }
 
     private static List<Part> chosen(SystemsPlan plan) {
-        var parts =
-                Arrays.stream(Part.values()).filter(part -> plan.isWanted(part.shown())).toList();
+        var parts = PARTS.stream().filter(part -> plan.isWanted(part.name())).toList();
         if (parts.isEmpty()) {
-            var known = Arrays.stream(Part.values()).map(Part::shown);
+            var known = PARTS.stream().map(Part::name);
             throw new IllegalArgumentException(
                     "--only takes one of " + known.collect(Collectors.joining(", ")));
         }

@@ -3,7 +3,6 @@ package io.doudou.benchmarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** A {@link SystemSoak} for each system, all at the same time. Confined to one thread. */
 final class SystemsSoak implements AutoCloseable {
@@ -16,12 +15,7 @@ final class SystemsSoak implements AutoCloseable {
         var all = new SystemsSoak();
         try {
             for (var kind : kinds) {
-                var started = SystemSoak.start(kind, all.systems.size(), report);
-                started.ifPresent(all.systems::add);
-                if (started.isEmpty()) {
-                    var name = kind.name().toLowerCase(Locale.ROOT);
-                    report.tell(name + " is left out; dev/tools installs it");
-                }
+                SystemSoak.start(kind, all.systems.size(), report).ifPresent(all.systems::add);
             }
             return all;
         } catch (RuntimeException failure) {
@@ -39,16 +33,8 @@ final class SystemsSoak implements AutoCloseable {
 
     /** Waits for the end of the last failure, and returns the failed checks. */
     List<String> judge() {
-        var broken = new ArrayList<String>();
-        try {
-            for (var thread : running) {
-                thread.join();
-            }
-        } catch (InterruptedException inAHurry) {
-            Thread.currentThread().interrupt();
-        }
-        systems.forEach(each -> broken.addAll(each.judge()));
-        return broken;
+        running.forEach(Pause::untilEnded);
+        return systems.stream().flatMap(each -> each.judge().stream()).toList();
     }
 
     @Override

@@ -2,10 +2,8 @@ package io.doudou.benchmarks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -56,31 +54,20 @@ final class WrkLoader implements Loader {
                 .formatted(ask.method(), ask.body(), "application/json");
     }
 
-    private static String output(String script, int port, Ask ask, Duration duration)
-            throws IOException {
-        var process =
+    private static String output(String script, int port, Ask ask, Duration duration) {
+        var wrk =
                 new ProcessBuilder(
-                                "wrk",
-                                "-t1",
-                                "-c" + CONNECTIONS,
-                                "-d" + duration.toSeconds() + "s",
-                                "--latency",
-                                "--timeout",
-                                ANSWER_MAX,
-                                "-s",
-                                script,
-                                "http://127.0.0.1:" + port + ask.path())
-                        .redirectErrorStream(true)
-                        .start();
-        try (var out = process.getInputStream()) {
-            var text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-            process.waitFor(duration.plusSeconds(10).toSeconds(), TimeUnit.SECONDS);
-            return text;
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException("interrupted", stopped);
-        } finally {
-            process.destroyForcibly();
-        }
+                        "wrk",
+                        "-t1",
+                        "-c" + CONNECTIONS,
+                        "-d" + duration.toSeconds() + "s",
+                        "--latency",
+                        "--timeout",
+                        ANSWER_MAX,
+                        "-s",
+                        script,
+                        "http://127.0.0.1:" + port + ask.path());
+        return Programs.output(wrk.redirectErrorStream(true));
     }
 
     static Load parse(String text) {
