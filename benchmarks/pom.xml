@@ -142,11 +142,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Among the tests, so that the measured service has only the libraries of a service. -->
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-gossip</artifactId>
     </dependency>
+    <!-- In test scope, so that the measured service has only the libraries of a service. -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>

@@ -139,7 +139,7 @@ final class BadClients implements AutoCloseable {
         socket.setSoLinger(true, 0);
     }
 
-    /** The number of clients of each kind so far. */
+    /** How often each kind of client has completed its action so far. */
     Map<String, LongAdder> counts() {
         return counts;
     }

@@ -24,7 +24,7 @@ final class BrokersSpeed {
 
     private static final int ROUNDS = 9;
 
-    /** The part of all messages that a round has. */
+    /** A round sends the plan's messages divided by this. */
     private static final int PART = 5;
 
     private static final String MEMORY = "memory";
@@ -80,7 +80,7 @@ final class BrokersSpeed {
 
     private void measure(Contest contest) throws IOException, InterruptedException {
         try (var systems = Systems.start(report, contest.systems())) {
-            // The first meeting needs no server.
+            // The last entry is that of the server, or gossip for a broker that needs none.
             if (systems.servers().size() == contest.systems().size()) {
                 compare(contest, systems.meetings().getLast());
             }

@@ -137,9 +137,7 @@ final class FairBench {
         outcome.unanswered().stream().distinct().limit(SHOWN).forEach(report::tell);
     }
 
-    /**
-     * The log should name the route that computes; the indented table of routes does in any case.
-     */
+    /** Counts the log lines that name the CPU-bound route, except the indented table of routes. */
     private void printLog(ServerProcess server) {
         var lines =
                 server.printed()

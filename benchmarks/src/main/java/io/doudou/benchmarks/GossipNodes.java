@@ -26,8 +26,8 @@ import java.util.logging.Logger;
 
 /**
  * The members of one cluster in this process, controlled by one command per line. Each command
- * prints one number: the seconds it took, infinite if not all members learned of the change. {@code
- * nodes.go} accepts the same commands.
+ * prints one number: the value that it asks for, or the seconds until all members knew of its
+ * change, infinite if they did not. {@code nodes.go} accepts the same commands.
  */
 final class GossipNodes {
 

@@ -21,7 +21,7 @@ final class KeptMemory {
     /** Warm-up calls, so that one-time allocations precede the first measurement. */
     private static final int WARM = 10_000;
 
-    /** A machine that is too busy for all calls makes fewer. */
+    /** The limit for one series of calls; a busy machine then makes fewer. */
     private static final Duration TIME_MAX = Duration.ofSeconds(60);
 
     private static final double KB = 1024;
@@ -67,7 +67,7 @@ final class KeptMemory {
             http = new PlainConnection(server.port(), Duration.ofSeconds(30));
         }
 
-        /** Makes so many calls, or as many as the time allows. */
+        /** Makes {@code count} calls, or as many as the time allows; returns how many. */
         int call(int count) throws IOException {
             var end = System.nanoTime() + TIME_MAX.toNanos();
             int made = 0;

@@ -16,7 +16,7 @@ import java.util.List;
  * bench gossip [--quick] [--packets]
  * bench rpc [--quick] [--only front,caller,memory,kill,stream,selection,broker,network]
  * bench systems [--quick] [--only PART]
- * bench kill KILL
+ * bench kill [KILL|TERM|INT|rolling]
  * bench soak [MINUTES [CALLS_PER_SECOND]] [--only nodes,redis,nats,consul]
  * users --port 6060
  * }</pre>

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A process that runs many cluster members, and its resource usage. It has its own network
- * namespace, so that the kernel counts only its traffic. Closing ends it and is idempotent.
+ * A process that runs many cluster members, and its resource usage. If started {@code alone}, it
+ * has its own network namespace, so that the kernel counts only its traffic. Closing ends it and is
+ * idempotent.
  */
 final class NodesProcess implements AutoCloseable {
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The timing of the HTTP benchmark.
+ * The timing of the benchmarks {@code http} and {@code frameworks}.
  *
  * @param warm the warm-up load, per server and scenario
  * @param slice the load between two readings

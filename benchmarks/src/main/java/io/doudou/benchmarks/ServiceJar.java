@@ -30,7 +30,9 @@ final class ServiceJar {
 
     private ServiceJar() {}
 
-    /** A jar beside {@code whole} with the same classes; it is made once. */
+    /**
+     * A jar beside {@code whole} with the same classes; it is rebuilt when {@code whole} is newer.
+     */
     static Path beside(Path whole) throws IOException {
         var jar = whole.resolveSibling(NAME);
         if (!Files.exists(jar)

@@ -100,7 +100,7 @@ final class Soak {
 
     private static List<String> withNodes(SoakPlan plan, SystemsSoak systems, Report report)
             throws IOException {
-        // A node that is stopped waits for slow clients; by default for 15 s.
+        // A stopping node waits for slow clients, by default for 15 s.
         var settings = Map.of("GDD_GRACE_TIMEOUT", "5s");
         try (var nodes = NodeCluster.start("heavy", NODES, settings);
                 var caller = nodes.caller()) {

@@ -21,7 +21,7 @@ final class SteadyEvents implements AutoCloseable {
 
     private static final Duration LOOK = Duration.ofMillis(10);
 
-    /** The number of events that are published until every receiver is known. */
+    /** The number in the events that {@link #begin} publishes until each receiver has had one. */
     private static final long FIRST = 0;
 
     private static final Duration KNOWN_MAX = Duration.ofSeconds(20);
@@ -100,7 +100,7 @@ final class SteadyEvents implements AutoCloseable {
         newest.getOrDefault(receiver, new AtomicLong()).accumulateAndGet(number, Math::max);
     }
 
-    /** Publishes nothing before {@link #resume}. */
+    /** Stops publishing until {@link #resume}. */
     void pause() {
         isPaused = true;
     }
@@ -139,7 +139,7 @@ final class SteadyEvents implements AutoCloseable {
         return true;
     }
 
-    /** Events that some receiver has not had. */
+    /** The largest number of events that one receiver still lacks. */
     long missing() {
         return awaited.values().stream().mapToLong(Set::size).max().orElse(0);
     }

@@ -75,7 +75,7 @@ final class StreamSpeed {
         return count / ((System.nanoTime() - begin) / 1e9);
     }
 
-    /** The time from putting a value into the stream until it is read. */
+    /** The median time from putting a value into the stream until it is read. */
     private static double loneMicros(Feed feed) {
         var nanos = new long[SINGLE];
         try (var ticks = feed.getTicks(SINGLE, PAUSE_MICROS)) {

@@ -20,9 +20,9 @@ import java.util.ServiceLoader;
 record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements AutoCloseable {
 
     /**
-     * One registry.
+     * The system through which programs find each other: a registry or a broker.
      *
-     * @param name the registry's name
+     * @param name the name of its plugin
      * @param environment the settings with which programs find it
      */
     record Meeting(String name, Map<String, String> environment) {
@@ -61,9 +61,7 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
 
     private static final String GOSSIP = "gossip";
 
-    /**
-     * Gossip, and a server of each registry that needs one. mDNS would also hear other programs.
-     */
+    /** Gossip, and a server of each registry that needs one. For mDNS see {@link #multicast}. */
     static Systems registries(Report report) throws IOException {
         return start(
                 report,

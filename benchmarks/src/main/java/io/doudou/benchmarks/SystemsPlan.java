@@ -9,7 +9,7 @@ import java.util.List;
  * @param argument the argument that selects this plan
  * @param only the part to measure, optionally with a subset after a dot; empty for all
  * @param registrations the number of timed registrations per registry
- * @param lookUps how long look-ups of one registry are counted
+ * @param lookUps how long a client's choice of a node is timed, per registry
  * @param messages the number of messages for a broker's throughput
  * @param singles the number of messages that are sent one at a time
  * @param refreshes the number of reloads of gosd's list

@@ -24,7 +24,7 @@ final class SystemsSoak implements AutoCloseable {
         }
     }
 
-    /** Lets the servers fail for so long; returns at once. */
+    /** Starts injecting failures for the given time; returns at once. */
     void begin(Duration time) {
         for (var each : systems) {
             running.add(Thread.ofPlatform().name("troubles").start(() -> each.run(time)));

@@ -5,6 +5,6 @@ package io.doudou.benchmarks;
  *
  * @param number from 0
  * @param nanos when it was made, by the clock that all processes of a machine share
- * @param text what a small message may carry
+ * @param text a payload of the size of a small message
  */
 public record Tick(long number, long nanos, String text) {}
