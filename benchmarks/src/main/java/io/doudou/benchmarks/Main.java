@@ -59,6 +59,7 @@ final class Main {
     }
 
     private static void measure(List<String> arguments) throws IOException, InterruptedException {
+        var operands = operands(arguments);
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
             case "fair" -> FairBench.run(arguments);
@@ -66,14 +67,20 @@ final class Main {
             case "gossip" -> GossipBench.run(arguments);
             case "rpc" -> RpcBench.run(arguments);
             case "systems" -> SystemsBench.run(arguments);
-            case "soak" -> soak(arguments);
-            case "kill" -> KillBench.run(arguments.size() == 2 ? arguments.get(1) : "KILL");
+            case "soak" -> soak(operands);
+            case "kill" -> KillBench.run(operands.isEmpty() ? "KILL" : operands.getFirst());
             default -> wrongUse();
         }
     }
 
+    /** The arguments after the benchmark's name, without the flags that all benchmarks share. */
+    static List<String> operands(List<String> arguments) {
+        var shared = List.of("--busy", "--record");
+        return arguments.stream().skip(1).filter(each -> !shared.contains(each)).toList();
+    }
+
     private static void soak(List<String> arguments) {
-        var isKept = Soak.run(SoakPlan.of(arguments.subList(1, arguments.size())));
+        var isKept = Soak.run(SoakPlan.of(arguments));
         System.exit(isKept ? 0 : 1);
     }
 
