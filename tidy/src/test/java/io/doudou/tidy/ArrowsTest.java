@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Checks the allowed dependencies between modules and packages: nearly every module depends on
@@ -29,13 +29,7 @@ class ArrowsTest {
     @ParameterizedTest
     @FieldSource("io.doudou.tidy.ProjectModule#SHIPPED")
     void aModuleSeesOnlyWhatItMay(ProjectModule module) {
-        var wrong =
-                module.classes().stream()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(arrow -> !module.maySee(arrow.getTargetClass()))
-                        .map(ArrowsTest::names)
-                        .distinct()
-                        .toList();
+        var wrong = forbidden(module, arrow -> !module.maySee(arrow.getTargetClass()));
 
         assertThat(wrong).as(module.folder() + " has forbidden dependencies").isEmpty();
     }
@@ -46,10 +40,7 @@ class ArrowsTest {
         var strangers =
                 module.classes().stream()
                         .map(JavaClass::getPackageName)
-                        .filter(
-                                name ->
-                                        module.packages().stream()
-                                                .noneMatch(own -> isBelow(name, own)))
+                        .filter(name -> !module.owns(name))
                         .distinct()
                         .toList();
 
@@ -58,19 +49,7 @@ class ArrowsTest {
 
     @Test
     void theCommandSeesHttpOnlyWhereItIsAServiceOrLivesInOne() {
-        var wrong =
-                ProjectModule.CLI.classes().stream()
-                        .filter(type -> !type.getPackageName().equals("io.doudou.cli.live"))
-                        .filter(type -> !type.getPackageName().equals("io.doudou.cli.seed"))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(
-                                arrow ->
-                                        arrow.getTargetClass()
-                                                .getName()
-                                                .matches("io\\.doudou\\.(app|http)\\..*"))
-                        .map(ArrowsTest::names)
-                        .distinct()
-                        .toList();
+        var wrong = forbidden(ProjectModule.CLI, arrow -> !maySeeInCli(arrow));
 
         assertThat(wrong).as("only live and seed may use a service").isEmpty();
     }
@@ -88,27 +67,16 @@ class ArrowsTest {
     @FieldSource("io.doudou.tidy.ProjectModule#DESCRIBED")
     void aPackageSeesOnlyThoseOfItsModuleThatItsDescriptionSays(ProjectModule module) {
         var wrong =
-                module.classes().stream()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(arrow -> isArrowWithin(module, arrow))
-                        .filter(arrow -> !isDescribed(module, arrow))
-                        .map(ArrowsTest::names)
-                        .distinct()
-                        .toList();
+                forbidden(
+                        module,
+                        arrow -> isArrowWithin(module, arrow) && !isDescribed(module, arrow));
 
         assertThat(wrong).as("dependencies missing in package-info.java").isEmpty();
     }
 
     @Test
     void readerAndWriterOfTheGeneratorNeverMeet() {
-        var meetings =
-                ProjectModule.GENERATOR.classes().stream()
-                        .filter(type -> type.getPackageName().startsWith("io.doudou.generator."))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(arrow -> !maySee(arrow.getOriginClass(), arrow.getTargetClass()))
-                        .map(ArrowsTest::names)
-                        .distinct()
-                        .toList();
+        var meetings = forbidden(ProjectModule.GENERATOR, arrow -> !maySeeInGenerator(arrow));
 
         assertThat(meetings).as("read and write may share only model").isEmpty();
     }
@@ -119,13 +87,7 @@ class ArrowsTest {
      */
     @Test
     void theProtocolOfGossipNeverLearnsWhatAServiceIs() {
-        var wrong =
-                ProjectModule.GOSSIP.classes().stream()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(arrow -> !maySeeInGossip(arrow))
-                        .map(ArrowsTest::names)
-                        .distinct()
-                        .toList();
+        var wrong = forbidden(ProjectModule.GOSSIP, arrow -> !maySeeInGossip(arrow));
 
         assertThat(wrong).as("discovery -> gossip -> gossip.wire").isEmpty();
     }
@@ -157,6 +119,16 @@ class ArrowsTest {
         assertThat(shown).as("library types exposed in the public API").isEmpty();
     }
 
+    /** The dependencies of a module's classes that break a rule, as {@code origin -> target}. */
+    private static List<String> forbidden(ProjectModule module, Predicate<Dependency> isForbidden) {
+        return module.classes().stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(isForbidden)
+                .map(ArrowsTest::names)
+                .distinct()
+                .toList();
+    }
+
     private static String names(Dependency arrow) {
         return arrow.getOriginClass().getName() + " -> " + arrow.getTargetClass().getName();
     }
@@ -164,29 +136,33 @@ class ArrowsTest {
     private static boolean isArrowWithin(ProjectModule module, Dependency arrow) {
         var origin = arrow.getOriginClass().getPackageName();
         var target = arrow.getTargetClass().getBaseComponentType().getPackageName();
-        return !origin.equals(target)
-                && module.packages().stream().anyMatch(own -> isBelow(target, own));
+        return !origin.equals(target) && module.owns(target);
     }
 
     private static boolean isDescribed(ProjectModule module, Dependency arrow) {
         var origin = arrow.getOriginClass().getPackageName().replace('.', '/');
         var target = arrow.getTargetClass().getBaseComponentType().getPackageName();
-        var info =
-                SourceTree.ROOT.resolve(
-                        module.folder() + "/src/main/java/" + origin + "/package-info.java");
+        var info = module.source(origin + "/package-info.java");
         var sees = SEES.matcher(SourceTree.read(info).replaceAll("\\s+\\*\\s", " "));
         return sees.find()
                 && sees.group().contains("{@code " + target.substring("io.doudou.".length()) + "}");
     }
 
+    private static boolean maySeeInCli(Dependency arrow) {
+        return arrow.getOriginClass().getPackageName().matches("io\\.doudou\\.cli\\.(live|seed)")
+                || !arrow.getTargetClass().getName().matches("io\\.doudou\\.(app|http)\\..*");
+    }
+
     /** Writers may also use message descriptors, which are built from the model. */
-    private static boolean maySee(JavaClass origin, JavaClass target) {
-        var isWriter = origin.getPackageName().equals("io.doudou.generator.write");
-        var isShape = target.getPackageName().equals("io.doudou.generator.shape");
-        return Stream.of(origin.getPackageName(), "io.doudou.generator.model")
-                        .anyMatch(target.getPackageName()::equals)
-                || isWriter && isShape
-                || !target.getPackageName().startsWith("io.doudou.generator");
+    private static boolean maySeeInGenerator(Dependency arrow) {
+        var origin = arrow.getOriginClass().getPackageName();
+        var target = arrow.getTargetClass().getPackageName();
+        var generator = "io.doudou.generator";
+        return origin.equals(generator)
+                || !target.startsWith(generator)
+                || target.equals(origin)
+                || target.equals(generator + ".model")
+                || (origin.equals(generator + ".write") && target.equals(generator + ".shape"));
     }
 
     private static boolean maySeeInGossip(Dependency arrow) {
@@ -207,10 +183,6 @@ class ArrowsTest {
                                     "io.doudou.time");
                     default -> List.of(target);
                 };
-        return !isBelow(target, "io.doudou") || allowed.contains(target);
-    }
-
-    private static boolean isBelow(String name, String prefix) {
-        return name.equals(prefix) || name.startsWith(prefix + ".");
+        return !ProjectModule.isBelow(target, "io.doudou") || allowed.contains(target);
     }
 }

@@ -22,7 +22,7 @@ class FaultsTest {
 
     @Test
     void thePageListsEveryFault() {
-        var page = SourceTree.read(SourceTree.ROOT.resolve("docs/faults.md"));
+        var page = SourceTree.read("docs/faults.md");
 
         assertThat(codes(LISTED, Stream.of(page)))
                 .as("docs/faults.md")

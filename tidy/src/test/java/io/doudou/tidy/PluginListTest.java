@@ -17,10 +17,7 @@ class PluginListTest {
 
     @Test
     void everyPluginOfOursIsFoundWithoutItsServiceFile() throws IOException {
-        var search =
-                SourceTree.read(
-                        SourceTree.ROOT.resolve(
-                                "http/src/main/java/io/doudou/app/PluginSearch.java"));
+        var search = SourceTree.read("http/src/main/java/io/doudou/app/PluginSearch.java");
         try (Stream<Path> modules = Files.list(SourceTree.ROOT)) {
             var missing =
                     modules.map(module -> module.resolve(SERVICES))

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks that the POMs that users inherit have the versions that we build and test with. */
 class PomsTest {
@@ -22,10 +24,9 @@ class PomsTest {
 
     @Test
     void usersGetTheVersionsThatWeTest() {
-        var ours = SourceTree.read(SourceTree.ROOT.resolve("pom.xml"));
+        var ours = SourceTree.read("pom.xml");
         var wrong =
-                List.of("bom/pom.xml", "parent/pom.xml").stream()
-                        .map(SourceTree.ROOT::resolve)
+                Stream.of("bom/pom.xml", "parent/pom.xml")
                         .map(SourceTree::read)
                         .flatMap(pom -> LIBRARY.matcher(pom).results())
                         .filter(library -> !library.group(1).startsWith("doudou"))
@@ -45,17 +46,7 @@ class PomsTest {
         var wrong =
                 SourceTree.texts().stream()
                         .filter(file -> file.endsWith("pom.xml"))
-                        .filter(
-                                pom ->
-                                        PARENT_OF_OURS
-                                                .matcher(SourceTree.read(pom))
-                                                .results()
-                                                .anyMatch(
-                                                        p ->
-                                                                p.group()
-                                                                        .contains(
-                                                                                "<relativePath"
-                                                                                        + " />")))
+                        .filter(PomsTest::hasParentWithoutPath)
                         .map(SourceTree::relative)
                         .toList();
 
@@ -64,24 +55,25 @@ class PomsTest {
 
     @Test
     void theScriptInstallsEverythingThatUsersCanName() {
-        var script = SourceTree.read(SourceTree.ROOT.resolve("doudou"));
-        var installed =
-                List.of(
-                        MODULES.matcher(script)
-                                .results()
-                                .findFirst()
-                                .orElseThrow()
-                                .group(1)
-                                .split(" "));
+        var script = SourceTree.read("doudou");
+        var modules = MODULES.matcher(script).results().findFirst().orElseThrow();
+        var installed = List.of(modules.group(1).split(" "));
         var missing =
                 OWN_ARTIFACT
-                        .matcher(SourceTree.read(SourceTree.ROOT.resolve("bom/pom.xml")))
+                        .matcher(SourceTree.read("bom/pom.xml"))
                         .results()
                         .map(artifact -> artifact.group(1))
                         .filter(module -> !installed.contains(module))
                         .toList();
 
         assertThat(missing).as("modules of the BOM that ./doudou does not build").isEmpty();
+    }
+
+    private static boolean hasParentWithoutPath(Path pom) {
+        return PARENT_OF_OURS
+                .matcher(SourceTree.read(pom))
+                .results()
+                .anyMatch(parent -> parent.group().contains("<relativePath />"));
     }
 
     private static String version(String pom, String artifact) {

@@ -48,101 +48,20 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
                             "io.doudou.transport"),
                     List.of("com.fasterxml.jackson.core"));
 
-    static final ProjectModule GOSSIP =
-            new ProjectModule("gossip", List.of("io.doudou.gossip"), seeing(CORE));
+    static final ProjectModule GOSSIP = onCore("gossip");
 
-    static final ProjectModule MDNS =
-            new ProjectModule("mdns", List.of("io.doudou.mdns"), seeing(CORE));
-
-    static final ProjectModule CONSUL =
-            new ProjectModule("consul", List.of("io.doudou.consul"), seeing(CORE));
-
-    static final ProjectModule ETCD =
-            new ProjectModule("etcd", List.of("io.doudou.etcd"), seeing(CORE));
-
-    static final ProjectModule EUREKA =
-            new ProjectModule("eureka", List.of("io.doudou.eureka"), seeing(CORE));
-
-    static final ProjectModule ZOOKEEPER =
-            new ProjectModule(
-                    "zookeeper",
-                    List.of("io.doudou.zookeeper"),
-                    seeing(CORE, "org.apache.curator", "org.apache.zookeeper"));
-
-    static final ProjectModule DNS =
-            new ProjectModule("dns", List.of("io.doudou.dns"), seeing(CORE, "org.xbill.DNS"));
-
-    static final ProjectModule KUBERNETES =
-            new ProjectModule("kubernetes", List.of("io.doudou.kubernetes"), seeing(CORE));
-
-    static final ProjectModule NATS =
-            new ProjectModule("nats", List.of("io.doudou.nats"), seeing(CORE, "io.nats.client"));
-
-    static final ProjectModule MQTT =
-            new ProjectModule(
-                    "mqtt", List.of("io.doudou.mqtt"), seeing(CORE, "org.eclipse.paho.mqttv5"));
-
-    static final ProjectModule RABBITMQ =
-            new ProjectModule(
-                    "rabbitmq", List.of("io.doudou.rabbitmq"), seeing(CORE, "com.rabbitmq.client"));
-
-    static final ProjectModule KAFKA =
-            new ProjectModule(
-                    "kafka", List.of("io.doudou.kafka"), seeing(CORE, "org.apache.kafka"));
-
-    static final ProjectModule PUBSUB =
-            new ProjectModule(
-                    "pubsub",
-                    List.of("io.doudou.pubsub"),
-                    seeing(
-                            CORE,
-                            "com.google.api",
-                            "com.google.auth",
-                            "com.google.cloud.pubsub",
-                            "com.google.protobuf",
-                            "com.google.pubsub",
-                            "io.grpc"));
+    static final ProjectModule MDNS = onCore("mdns");
 
     static final ProjectModule DATA =
-            new ProjectModule(
+            onCore(
                     "data",
-                    List.of("io.doudou.data"),
-                    seeing(
-                            CORE,
-                            "org.jooq",
-                            "com.zaxxer.hikari",
-                            "jakarta.persistence",
-                            "org.junit.jupiter.api.extension"));
+                    "org.jooq",
+                    "com.zaxxer.hikari",
+                    "jakarta.persistence",
+                    "org.junit.jupiter.api.extension");
 
     static final ProjectModule REDIS =
-            new ProjectModule("redis", List.of("io.doudou.redis", "io.doudou.gosd"), seeing(CORE));
-
-    static final ProjectModule PROTOBUF =
-            new ProjectModule(
-                    "protobuf",
-                    List.of("io.doudou.protobuf"),
-                    seeing(CORE, "com.fasterxml.jackson.core"));
-
-    static final ProjectModule GRPC =
-            new ProjectModule(
-                    "grpc", List.of("io.doudou.grpc"), seeing(CORE, "io.doudou.protobuf"));
-
-    static final ProjectModule GOMICRO =
-            new ProjectModule(
-                    "gomicro", List.of("io.doudou.gomicro"), seeing(CORE, "io.doudou.protobuf"));
-
-    static final ProjectModule BSON =
-            new ProjectModule(
-                    "bson",
-                    List.of("io.doudou.bson"),
-                    seeing(CORE, "org.bson", "com.fasterxml.jackson.core"));
-
-    static final ProjectModule WEBSOCKET =
-            new ProjectModule(
-                    "websocket", List.of("io.doudou.websocket"), seeing(CORE, "io.netty"));
-
-    static final ProjectModule PROCESS =
-            new ProjectModule("process", List.of("io.doudou.process"), seeing(CORE));
+            new ProjectModule("redis", List.of("io.doudou.redis", "io.doudou.gosd"), coreAnd());
 
     static final ProjectModule HTTP_CONNECTION =
             new ProjectModule(
@@ -158,14 +77,13 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
                             "io.doudou.http.text",
                             "io.doudou.http.topic",
                             "io.doudou.http.wire"),
-                    seeing(CORE, "io.netty"));
+                    coreAnd("io.netty"));
 
     static final ProjectModule HTTP =
             new ProjectModule(
                     "http",
                     List.of("io.doudou.http", "io.doudou.app"),
-                    seeing(
-                            CORE,
+                    coreAnd(
                             "io.doudou.process",
                             "io.netty",
                             "com.fasterxml.jackson.core",
@@ -181,116 +99,19 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
                             "com.palantir.javapoet",
                             "com.sun.source"));
 
-    static final ProjectModule PROTOC =
-            new ProjectModule(
-                    "protoc", List.of("io.doudou.protoc"), List.of("com.google.protobuf"));
-
-    static final ProjectModule OPENAPI =
-            new ProjectModule(
-                    "openapi",
-                    List.of("io.doudou.openapi"),
-                    List.of("com.fasterxml.jackson.core", "org.snakeyaml"));
-
-    static final ProjectModule MANAGEMENT =
-            new ProjectModule(
-                    "management",
-                    List.of("io.doudou.management"),
-                    seeing(CORE, "io.doudou.http", "io.prometheus", "com.fasterxml.jackson.core"));
-
-    static final ProjectModule SECURITY =
-            new ProjectModule(
-                    "security",
-                    List.of("io.doudou.security"),
-                    seeing(CORE, "io.doudou.app", "io.doudou.http", "com.nimbusds"));
-
-    static final ProjectModule TELEMETRY =
-            new ProjectModule(
-                    "telemetry",
-                    List.of("io.doudou.telemetry"),
-                    seeing(
-                            CORE,
-                            "io.doudou.http",
-                            "io.opentelemetry.api",
-                            "io.opentelemetry.context"));
-
-    static final ProjectModule LOGBACK =
-            new ProjectModule(
-                    "logback",
-                    List.of("io.doudou.logback"),
-                    seeing(CORE, "io.doudou.app", "ch.qos.logback", "org.slf4j"));
-
-    static final ProjectModule LOG4J =
-            new ProjectModule(
-                    "log4j",
-                    List.of("io.doudou.log4j"),
-                    seeing(CORE, "io.doudou.app", "org.apache.logging.log4j"));
-
-    static final ProjectModule TESTKIT =
-            new ProjectModule(
-                    "testkit",
-                    List.of("io.doudou.testkit"),
-                    seeing(
-                            CORE,
-                            "com.fasterxml.jackson.core",
-                            "org.junit",
-                            "org.opentest4j",
-                            "org.assertj",
-                            "com.sun.net.httpserver"));
-
     static final ProjectModule CLI =
-            new ProjectModule(
+            onCore(
                     "cli",
-                    List.of("io.doudou.cli"),
-                    seeing(
-                            CORE,
-                            "io.doudou.generator",
-                            "io.doudou.gossip",
-                            "io.doudou.app",
-                            "io.doudou.data",
-                            "io.doudou.http",
-                            "io.doudou.openapi",
-                            "com.fasterxml.jackson.core",
-                            "com.sun.source",
-                            "picocli",
-                            "io.methvin"));
-
-    /** Modules that users have on the class path of a service, a test or a build. */
-    static final List<ProjectModule> SHIPPED =
-            List.of(
-                    CORE,
-                    GOSSIP,
-                    MDNS,
-                    NATS,
-                    MQTT,
-                    RABBITMQ,
-                    KAFKA,
-                    PUBSUB,
-                    REDIS,
-                    CONSUL,
-                    ETCD,
-                    EUREKA,
-                    ZOOKEEPER,
-                    DNS,
-                    KUBERNETES,
-                    DATA,
-                    PROTOBUF,
-                    GRPC,
-                    GOMICRO,
-                    WEBSOCKET,
-                    BSON,
-                    PROCESS,
-                    HTTP_CONNECTION,
-                    HTTP,
-                    GENERATOR,
-                    PROTOC,
-                    OPENAPI,
-                    MANAGEMENT,
-                    SECURITY,
-                    TELEMETRY,
-                    LOGBACK,
-                    LOG4J,
-                    TESTKIT,
-                    CLI);
+                    "io.doudou.generator",
+                    "io.doudou.gossip",
+                    "io.doudou.app",
+                    "io.doudou.data",
+                    "io.doudou.http",
+                    "io.doudou.openapi",
+                    "com.fasterxml.jackson.core",
+                    "com.sun.source",
+                    "picocli",
+                    "io.methvin");
 
     /** Modules of several packages, whose descriptions list the dependencies between them. */
     static final List<ProjectModule> DESCRIBED =
@@ -303,31 +124,69 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
                     DATA,
                     GOSSIP,
                     MDNS,
-                    NATS,
-                    MQTT,
-                    RABBITMQ,
-                    KAFKA,
-                    PUBSUB,
+                    onCore("nats", "io.nats.client"),
+                    onCore("mqtt", "org.eclipse.paho.mqttv5"),
+                    onCore("rabbitmq", "com.rabbitmq.client"),
+                    onCore("kafka", "org.apache.kafka"),
+                    onCore(
+                            "pubsub",
+                            "com.google.api",
+                            "com.google.auth",
+                            "com.google.cloud.pubsub",
+                            "com.google.protobuf",
+                            "com.google.pubsub",
+                            "io.grpc"),
                     REDIS,
-                    CONSUL,
-                    ETCD,
-                    EUREKA,
-                    ZOOKEEPER,
-                    DNS,
-                    KUBERNETES,
-                    PROTOBUF,
-                    GRPC,
-                    GOMICRO,
-                    WEBSOCKET,
-                    BSON,
-                    PROCESS,
+                    onCore("consul"),
+                    onCore("etcd"),
+                    onCore("eureka"),
+                    onCore("zookeeper", "org.apache.curator", "org.apache.zookeeper"),
+                    onCore("dns", "org.xbill.DNS"),
+                    onCore("kubernetes"),
+                    onCore("protobuf", "com.fasterxml.jackson.core"),
+                    onCore("grpc", "io.doudou.protobuf"),
+                    onCore("gomicro", "io.doudou.protobuf"),
+                    onCore("websocket", "io.netty"),
+                    onCore("bson", "org.bson", "com.fasterxml.jackson.core"),
+                    onCore("process"),
                     HTTP_CONNECTION,
                     HTTP,
-                    MANAGEMENT,
-                    SECURITY,
-                    TELEMETRY,
-                    LOGBACK,
-                    LOG4J);
+                    onCore(
+                            "management",
+                            "io.doudou.http",
+                            "io.prometheus",
+                            "com.fasterxml.jackson.core"),
+                    onCore("security", "io.doudou.app", "io.doudou.http", "com.nimbusds"),
+                    onCore(
+                            "telemetry",
+                            "io.doudou.http",
+                            "io.opentelemetry.api",
+                            "io.opentelemetry.context"),
+                    onCore("logback", "io.doudou.app", "ch.qos.logback", "org.slf4j"),
+                    onCore("log4j", "io.doudou.app", "org.apache.logging.log4j"));
+
+    /** Modules for the builds and tests of users. */
+    private static final List<ProjectModule> TOOLS =
+            List.of(
+                    GENERATOR,
+                    new ProjectModule(
+                            "protoc", List.of("io.doudou.protoc"), List.of("com.google.protobuf")),
+                    new ProjectModule(
+                            "openapi",
+                            List.of("io.doudou.openapi"),
+                            List.of("com.fasterxml.jackson.core", "org.snakeyaml")),
+                    onCore(
+                            "testkit",
+                            "com.fasterxml.jackson.core",
+                            "org.junit",
+                            "org.opentest4j",
+                            "org.assertj",
+                            "com.sun.net.httpserver"),
+                    CLI);
+
+    /** Modules that users have on the class path of a service, a test or a build. */
+    static final List<ProjectModule> SHIPPED =
+            Stream.concat(RUNNING.stream(), TOOLS.stream()).toList();
 
     /** The compiled classes of this module, without tests. */
     JavaClasses classes() {
@@ -355,6 +214,11 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
                 .anyMatch(prefix -> isBelow(name, prefix));
     }
 
+    /** Whether the package is one of this module. */
+    boolean owns(String packageName) {
+        return packages.stream().anyMatch(own -> isBelow(packageName, own));
+    }
+
     /** Whether the package is exported; the internal subpackages of http are not. */
     static boolean isForUsers(String packageName) {
         return !packageName.matches(
@@ -378,12 +242,17 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
         return type.getSource().map(source -> source.getUri().toString()).orElse("");
     }
 
-    private static boolean isBelow(String name, String prefix) {
+    static boolean isBelow(String name, String prefix) {
         return name.equals(prefix) || (!prefix.isEmpty() && name.startsWith(prefix + "."));
     }
 
-    private static List<String> seeing(ProjectModule module, String... more) {
-        return Stream.concat(module.packages().stream(), Stream.of(more)).toList();
+    /** A module with the package of its name, which may use {@code core} and these packages. */
+    private static ProjectModule onCore(String folder, String... more) {
+        return new ProjectModule(folder, List.of("io.doudou." + folder), coreAnd(more));
+    }
+
+    private static List<String> coreAnd(String... more) {
+        return Stream.concat(CORE.packages().stream(), Stream.of(more)).toList();
     }
 
     /** The compiled classes, loaded lazily and shared by all rules. */

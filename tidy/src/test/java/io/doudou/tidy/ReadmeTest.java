@@ -16,7 +16,7 @@ class ReadmeTest {
     @Test
     void commandsRunOnAJdk25WhateverJavaIsOnThePath() {
         var wrong =
-                SHELL.matcher(SourceTree.read(SourceTree.ROOT.resolve("README.md")))
+                SHELL.matcher(SourceTree.read("README.md"))
                         .results()
                         .map(block -> block.group(1))
                         .filter(commands -> JAVA.matcher(commands).find())

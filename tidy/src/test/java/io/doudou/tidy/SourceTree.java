@@ -10,6 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,6 +51,11 @@ final class SourceTree {
         return ROOT.relativize(path).toString().replace('\\', '/');
     }
 
+    /** The text of a file, by its path from the root. */
+    static String read(String file) {
+        return read(ROOT.resolve(file));
+    }
+
     static String read(Path path) {
         try {
             return Files.readString(path);
@@ -80,7 +86,7 @@ final class SourceTree {
         return relative(path).contains("/resources/");
     }
 
-    private static List<Path> files(java.util.function.Predicate<Path> wanted) {
+    private static List<Path> files(Predicate<Path> wanted) {
         var found = new ArrayList<Path>();
         try {
             Files.walkFileTree(ROOT, new Walk(found));
