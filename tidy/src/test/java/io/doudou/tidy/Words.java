@@ -22,18 +22,14 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
     private static final Predicate<String> ANYWHERE = path -> true;
 
     /** Modules whose code runs inside a service; the others may read clocks and start programs. */
-    private static final Predicate<String> RUNNING =
-            MAIN.and(
-                    path ->
-                            path.matches(
-                                    "(core|gossip|mdns|nats|rabbitmq|kafka|redis|consul|http(-\\w+)?|process|management|telemetry|logback|log4j|testkit)/.*"));
+    private static final Predicate<String> RUNNING = MAIN.and(Words::isInRunningModule);
 
     /** Files that may read the system clock: the injected clocks, and the process uptime. */
     private static final Predicate<String> CLOCK =
             path -> path.matches(".*/io/doudou/(time/\\w+|app/Launch)\\.java");
 
-    /** The test kit, which runs the JDK's keytool to make certificates. */
-    private static final Predicate<String> KIT = path -> path.startsWith("testkit/");
+    /** The test kit, which starts programs such as the JDK's keytool, but takes its clocks. */
+    private static final Predicate<String> KIT = MAIN.and(path -> path.startsWith("testkit/"));
 
     /** Words of type names that {@link OldTerm} has standard terms for. */
     private static final String RETIRED =
@@ -93,11 +89,11 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
                                     + "|Math\\.ran"
                                     + "dom|ThreadLocalRan"
                                     + "dom)",
-                            RUNNING.and(CLOCK.negate()),
+                            RUNNING.or(KIT).and(CLOCK.negate()),
                             "Take a Ticker, a clock or a source of chance in the constructor."),
                     ban(
                             "(Process" + "Builder|getRuntime\\(\\)\\.ex" + "ec)",
-                            RUNNING.and(KIT.negate()),
+                            RUNNING,
                             "Only the command line starts programs."),
                     ban(
                             "(?<![\\w./])(/wo" + "rk/|/ro" + "ot/|/home/[a-z])",
@@ -114,6 +110,11 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
                                     + "ian)",
                             ANYWHERE,
                             "Name packages, not the addresses that they come from."));
+
+    private static boolean isInRunningModule(String path) {
+        return ProjectModule.RUNNING.stream()
+                .anyMatch(each -> path.startsWith(each.folder() + "/"));
+    }
 
     private static Words ban(String regex, Predicate<String> where, String instead) {
         return new Words(Pattern.compile(regex, Pattern.MULTILINE), where, instead);
