@@ -25,38 +25,28 @@ record ColumnAttributes(
         Table.Sql sql,
         List<AnnotationMirror> checks) {
 
-    private static final ColumnAttributes NOTHING =
-            new ColumnAttributes(
-                    "", true, true, 0, 0, 0, false, false, "", Table.Sql.NONE, List.of());
-
     static ColumnAttributes of(Annotations annotations, Element field) {
         boolean isLarge = annotations.has(field, TableReader.PERSISTENCE + "Lob");
-        return annotations
-                .find(field, TableReader.PERSISTENCE + "Column")
-                .map(
-                        column ->
-                                new ColumnAttributes(
-                                        (String) annotations.value(column, "name"),
-                                        (boolean) annotations.value(column, "insertable"),
-                                        (boolean) annotations.value(column, "updatable"),
-                                        given(column, "length"),
-                                        given(column, "precision"),
-                                        given(column, "scale"),
-                                        isLarge,
-                                        (boolean) annotations.value(column, "unique"),
-                                        (String) annotations.value(column, "comment"),
-                                        new Table.Sql(
-                                                (String)
-                                                        annotations.value(
-                                                                column, "columnDefinition"),
-                                                (String) annotations.value(column, "options")),
-                                        Annotations.nested(annotations.value(column, "check"))))
-                .orElse(isLarge ? NOTHING.large() : NOTHING);
-    }
-
-    private ColumnAttributes large() {
+        var found = annotations.find(field, TableReader.PERSISTENCE + "Column");
+        if (found.isEmpty()) {
+            return new ColumnAttributes(
+                    "", true, true, 0, 0, 0, isLarge, false, "", Table.Sql.NONE, List.of());
+        }
+        var column = found.get();
         return new ColumnAttributes(
-                "", true, true, 0, 0, 0, true, false, "", Table.Sql.NONE, List.of());
+                (String) annotations.value(column, "name"),
+                (boolean) annotations.value(column, "insertable"),
+                (boolean) annotations.value(column, "updatable"),
+                given(column, "length"),
+                given(column, "precision"),
+                given(column, "scale"),
+                isLarge,
+                (boolean) annotations.value(column, "unique"),
+                (String) annotations.value(column, "comment"),
+                new Table.Sql(
+                        (String) annotations.value(column, "columnDefinition"),
+                        (String) annotations.value(column, "options")),
+                Annotations.nested(annotations.value(column, "check")));
     }
 
     /** An explicitly set number; the annotation's default does not count. */

@@ -15,6 +15,7 @@ import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,9 +157,7 @@ final class CodecsWriter {
                     ModuleClasses.SCALAR,
                     name,
                     List.class,
-                    type.constants().stream()
-                            .map(each -> CodeBlock.of("$S", each.wireName()))
-                            .collect(CodeBlock.joining(", ")),
+                    JavaTypes.literals(type.constants().stream().map(each -> each.wireName())),
                     type.unknown().isEmpty()
                             ? CodeBlock.of("null")
                             : CodeBlock.of("$T.$L", name, type.unknown()));
@@ -210,39 +209,30 @@ final class CodecsWriter {
 
     /** The discriminator members that a record has as part of sealed interfaces. */
     private CodeBlock discriminators(Declaration.RecordType record) {
-        return service.declarations().stream()
-                .filter(Declaration.ChoiceType.class::isInstance)
-                .map(Declaration.ChoiceType.class::cast)
-                .filter(
-                        choice ->
-                                choice.shapes().stream()
-                                        .anyMatch(
-                                                shape -> shape.type().name().equals(record.name())))
-                .map(Declaration.ChoiceType::discriminator)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .map(name -> CodeBlock.of("$S", name))
-                .collect(CodeBlock.joining(", "));
+        var names = new LinkedHashSet<String>();
+        for (var declaration : service.declarations()) {
+            if (declaration instanceof Declaration.ChoiceType choice
+                    && choice.shapes().stream()
+                            .anyMatch(shape -> shape.type().name().equals(record.name()))) {
+                names.add(choice.discriminator());
+            }
+        }
+        return JavaTypes.literals(names.stream().filter(name -> !name.isEmpty()));
     }
 
     private static CodeBlock fieldName(Component component) {
-        var names =
-                Stream.concat(Stream.of(component.wireName()), component.otherWireNames().stream())
-                        .map(name -> CodeBlock.of("$S", name))
-                        .collect(CodeBlock.joining(", "));
-        var field = CodeBlock.of(component.required() ? ".required($L)" : ".optional($L)", names);
-        return component
-                .hints()
-                .xml()
-                .map(
-                        xml ->
-                                CodeBlock.of(
-                                        "$L.inXml($S, $S, $L)",
-                                        field,
-                                        xml.name(),
-                                        xml.elements(),
-                                        xml.isAttribute()))
-                .orElse(field);
+        var all =
+                Stream.concat(Stream.of(component.wireName()), component.otherWireNames().stream());
+        var field =
+                CodeBlock.builder()
+                        .add(
+                                component.required() ? ".required($L)" : ".optional($L)",
+                                JavaTypes.literals(all));
+        if (component.hints().xml().isPresent()) {
+            var xml = component.hints().xml().get();
+            field.add(".inXml($S, $S, $L)", xml.name(), xml.elements(), xml.isAttribute());
+        }
+        return field.build();
     }
 
     /** The read and write methods, grouped by type. */

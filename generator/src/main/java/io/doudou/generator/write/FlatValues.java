@@ -2,7 +2,6 @@ package io.doudou.generator.write;
 
 import com.palantir.javapoet.CodeBlock;
 
-import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
@@ -63,14 +62,13 @@ final class FlatValues {
         };
     }
 
-    private CodeBlock array(Type.ArrayOf array, CodeBlock list) {
-        return isPrimitive(array)
-                ? CodeBlock.of(
-                        "$T.$L($L)",
-                        ModuleClasses.PRIMITIVE_ARRAYS,
-                        ModuleClasses.arrayMethod(kind(array)),
-                        list)
-                : CodeBlock.of("$L.toArray($T[]::new)", list, types.of(array.element()));
+    /** Converts a list to an array. */
+    CodeBlock array(Type.ArrayOf array, CodeBlock list) {
+        if (array.element().type() instanceof Type.Scalar scalar && scalar.primitive()) {
+            var method = ModuleClasses.arrayMethod(scalar.kind());
+            return CodeBlock.of("$T.$L($L)", ModuleClasses.PRIMITIVE_ARRAYS, method, list);
+        }
+        return CodeBlock.of("$L.toArray($T[]::new)", list, types.of(array.element()));
     }
 
     private static CodeBlock list(Type.ArrayOf array, CodeBlock value) {
@@ -81,9 +79,5 @@ final class FlatValues {
 
     private static boolean isPrimitive(Type.ArrayOf array) {
         return array.element().type() instanceof Type.Scalar scalar && scalar.primitive();
-    }
-
-    private static ScalarKind kind(Type.ArrayOf array) {
-        return ((Type.Scalar) array.element().type()).kind();
     }
 }

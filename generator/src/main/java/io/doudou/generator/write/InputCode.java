@@ -11,6 +11,7 @@ import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.shape.Procedures;
 
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -66,21 +67,20 @@ final class InputCode {
     private static CodeBlock taking(List<String> types) {
         return types.isEmpty()
                 ? CodeBlock.of("")
-                : types.stream()
-                        .map(type -> CodeBlock.of("$S", type))
-                        .collect(CodeBlock.joining(", ", ".taking(", ")"));
+                : CodeBlock.of(".taking($L)", JavaTypes.literals(types.stream()));
     }
 
     /** Rejects unknown parameters if the service is strict. */
     private CodeBlock known(Method method) {
         var code = CodeBlock.builder();
         if (service.options().strict()) {
+            var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
             var names =
-                    method.leaves()
-                            .filter(InputCode::isInQueryOrForm)
-                            .map(leaf -> leaf.wireName() + (leaf.hints().isSpread() ? "[" : ""))
-                            .map(name -> CodeBlock.of("$S", name))
-                            .collect(CodeBlock.joining(", "));
+                    JavaTypes.literals(
+                            leaves.map(
+                                    leaf ->
+                                            leaf.wireName()
+                                                    + (leaf.hints().isSpread() ? "[" : "")));
             code.addStatement("input.checkQuery($L)", names);
             if (method.consumes() == Content.FORM || method.consumes() == Content.MULTIPART) {
                 code.addStatement("input.checkForm($L)", names);
@@ -129,7 +129,7 @@ final class InputCode {
         for (var component : parameter.components()) {
             // The outermost record's name is omitted: pageNo, not queryPageNo.
             boolean isTop = component.wireName().indexOf('.') < 0;
-            var inner = isTop ? component.name() : name + capitalised(component.name());
+            var inner = isTop ? component.name() : name + Procedures.capitalised(component.name());
             code.add(read(component, inner, inOptional || isOptional));
         }
         if (isOptional) {
@@ -190,9 +190,7 @@ final class InputCode {
                                     ? "input.hasBody() ? input.$L($L) : null"
                                     : "input.$L($L)",
                             RawBody.method(use),
-                            parameter.hints().mediaTypes().stream()
-                                    .map(type -> CodeBlock.of("$S", type))
-                                    .collect(CodeBlock.joining(", ")));
+                            JavaTypes.literals(parameter.hints().mediaTypes().stream()));
             case FILE ->
                     CodeBlock.of(
                             "input.$L($S)",
@@ -247,7 +245,7 @@ final class InputCode {
         return CodeBlock.builder()
                 .addStatement(
                         "input.check$LObject($S)",
-                        capitalised(parameter.place().name().toLowerCase(Locale.ROOT)),
+                        Procedures.capitalised(parameter.place().name().toLowerCase(Locale.ROOT)),
                         parameter.wireName())
                 .build();
     }
@@ -414,9 +412,5 @@ final class InputCode {
     private Declaration.RecordType record(Parameter parameter) {
         var reference = (Type.RecordRef) parameter.use().value().type();
         return (Declaration.RecordType) service.declaration(reference);
-    }
-
-    private static String capitalised(String name) {
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 }

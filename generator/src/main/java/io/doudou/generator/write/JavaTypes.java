@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Converts types of the model to types of JavaPoet. */
 final class JavaTypes {
@@ -58,6 +59,11 @@ final class JavaTypes {
                 ParameterizedTypeName.get(
                         ClassName.get(Supplier.class), ModuleClasses.SERVICE_SHAPES);
         return Constants.field(supplier, "SHAPES", CodeBlock.of("$T::shapes", generated));
+    }
+
+    /** String literals, separated by commas. */
+    static CodeBlock literals(Stream<String> texts) {
+        return texts.map(text -> CodeBlock.of("$S", text)).collect(CodeBlock.joining(", "));
     }
 
     TypeName of(TypeUse use) {

@@ -1,6 +1,5 @@
 package io.doudou.generator.write;
 
-import io.doudou.generator.model.Description;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
@@ -45,26 +44,26 @@ final class LoginSchema {
         var description = service.profile().description();
         if (!description.schemes().isEmpty()) {
             boolean isDeclared = !description.security().isEmpty();
-            return isDeclared || !needsLogin(method) ? Json.object() : first(description);
+            var first = description.schemes().keySet().iterator().next();
+            return isDeclared || !needsLogin(method) ? Json.object() : requiring(first);
         }
         return login(method)
                 .map(login -> Json.object().put("security", requirements(login)))
-                .orElseGet(() -> method.callers().requiresLogin() ? loggedIn() : Json.object());
-    }
-
-    private static Json.Members loggedIn() {
-        var needed = Json.object().put(LOGIN, Json.texts(List.of()));
-        return Json.object().put("security", List.of(needed));
+                .orElseGet(
+                        () -> method.callers().requiresLogin() ? requiring(LOGIN) : Json.object());
     }
 
     private static boolean needsLogin(Method method) {
         return method.callers().requiresLogin() || login(method).isPresent();
     }
 
-    private static Json.Members first(Description description) {
-        var scheme = description.schemes().keySet().iterator().next();
-        var needed = Json.object().put(scheme, Json.texts(List.of()));
-        return Json.object().put("security", List.of(needed));
+    /** The member {@code security} that requires this scheme. */
+    private static Json.Members requiring(String scheme) {
+        return Json.object().put("security", List.of(requirement(scheme)));
+    }
+
+    private static Json.Members requirement(String scheme) {
+        return Json.object().put(scheme, Json.texts(List.of()));
     }
 
     private static Optional<Parameter> login(Method method) {
@@ -72,7 +71,7 @@ final class LoginSchema {
     }
 
     private static List<Json.Members> requirements(Parameter login) {
-        var needed = Json.object().put(AUTHORIZATION, Json.texts(List.of()));
+        var needed = requirement(AUTHORIZATION);
         return login.required() ? List.of(needed) : List.of(needed, Json.object());
     }
 
@@ -83,11 +82,7 @@ final class LoginSchema {
             return Json.object().put("securitySchemes", Json.of(own));
         }
         var schemes = Json.object();
-        boolean takesHeader =
-                service.methods().stream().anyMatch(method -> login(method).isPresent());
-        boolean asksForLogin =
-                service.methods().stream().anyMatch(method -> method.callers().requiresLogin());
-        if (takesHeader) {
+        if (service.methods().stream().anyMatch(method -> login(method).isPresent())) {
             schemes.put(
                     AUTHORIZATION,
                     Json.object()
@@ -96,11 +91,9 @@ final class LoginSchema {
                             .put("in", "header")
                             .put("description", "The whole header, such as Bearer and a token."));
         }
-        if (asksForLogin) {
+        if (service.methods().stream().anyMatch(method -> method.callers().requiresLogin())) {
             schemes.put(LOGIN, Json.object().put("type", "http").put("scheme", "bearer"));
         }
-        return takesHeader || asksForLogin
-                ? Json.object().put("securitySchemes", schemes)
-                : Json.object();
+        return schemes.isEmpty() ? Json.object() : Json.object().put("securitySchemes", schemes);
     }
 }

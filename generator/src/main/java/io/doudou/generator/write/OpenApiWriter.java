@@ -199,13 +199,10 @@ public final class OpenApiWriter {
 
     private void putResult(Json.Members responses, Method method) {
         if (method.givesContent()) {
+            var content = Json.content(method.notes().mediaType(), schemas.raw(method.result()));
             responses.put(
                     status(method, "200"),
-                    described(method.resultDoc(), "The result.")
-                            .putAll(
-                                    Json.content(
-                                            method.notes().mediaType(),
-                                            schemas.raw(method.result()))));
+                    described(method.resultDoc(), "The result.").putAll(content));
             return;
         }
         switch (method.result().type()) {
@@ -310,13 +307,10 @@ public final class OpenApiWriter {
     private static Map<String, String> faults(Method method) {
         var faults = new TreeMap<String, String>();
         for (var fault : method.faults()) {
-            fault.status()
-                    .ifPresent(
-                            status ->
-                                    faults.merge(
-                                            Integer.toString(status),
-                                            description(fault),
-                                            (one, other) -> one + "\n" + other));
+            if (fault.status().isPresent()) {
+                var status = Integer.toString(fault.status().getAsInt());
+                faults.merge(status, description(fault), (one, other) -> one + "\n" + other);
+            }
         }
         return faults;
     }

@@ -120,15 +120,10 @@ public final class ProtoWriter {
         for (var each : shapes.procedures()) {
             var method = each.method();
             comment(INDENT, method.doc());
-            line(
-                    INDENT
-                            + "rpc %s(%s) returns (%s);"
-                                    .formatted(
-                                            each.endpoint()
-                                                    .substring(each.endpoint().indexOf('.') + 1),
-                                            streamed(method.takesStream(), named(each.request())),
-                                            streamed(
-                                                    method.givesStream(), named(each.response()))));
+            var name = each.endpoint().substring(each.endpoint().indexOf('.') + 1);
+            var request = streamed(method.takesStream(), named(each.request()));
+            var response = streamed(method.givesStream(), named(each.response()));
+            line(INDENT + "rpc %s(%s) returns (%s);".formatted(name, request, response));
         }
         line("}");
         missing(service).forEach(name -> line("// " + name + " is served over HTTP only."));
@@ -161,12 +156,8 @@ public final class ProtoWriter {
         reserved(type.removed());
         for (var each : type.list()) {
             comment(INDENT, each.doc());
-            line(
-                    INDENT
-                            + around.names().constant(type.name(), each.name())
-                            + " = "
-                            + each.number()
-                            + ";");
+            var name = around.names().constant(type.name(), each.name());
+            line(INDENT + name + " = " + each.number() + ";");
         }
         line("}");
     }

@@ -159,13 +159,7 @@ final class ReadCode {
 
     private CodeBlock array(Type.ArrayOf array) {
         var list = CodeBlock.of("in.list($L)", function(array.element()));
-        return array.element().type() instanceof Type.Scalar scalar && scalar.primitive()
-                ? CodeBlock.of(
-                        "$T.$L($L)",
-                        ModuleClasses.PRIMITIVE_ARRAYS,
-                        ModuleClasses.arrayMethod(scalar.kind()),
-                        list)
-                : CodeBlock.of("$L.toArray($T[]::new)", list, types.of(array.element()));
+        return new FlatValues(types, names).array(array, list);
     }
 
     private CodeBlock change(TypeUse value) {

@@ -201,10 +201,7 @@ final class RoutesWriter {
             case ANYONE, LOGGED_IN, NOBODY ->
                     CodeBlock.of(".allowing($T.$L)", ModuleClasses.ACCESS, callers.kind());
             case IN_ROLE -> {
-                var roles =
-                        callers.roles().stream()
-                                .map(role -> CodeBlock.of("$S", role))
-                                .collect(CodeBlock.joining(", "));
+                var roles = JavaTypes.literals(callers.roles().stream());
                 yield CodeBlock.of(".allowing($T.roles($L))", ModuleClasses.ACCESS, roles);
             }
         };
