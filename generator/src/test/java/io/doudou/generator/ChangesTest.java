@@ -31,13 +31,8 @@ class ChangesTest {
     private final Problems problems = new Problems();
 
     @BeforeAll
-    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     static void compile() throws Exception {
-        var folder = Path.of("src/test/resources/good/changes");
-        var loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
-        var field = loader.loadClass("changes.ThingServiceJson").getDeclaredField("THING_CHANGE");
-        field.setAccessible(true);
-        codec = (JsonCodec<Object>) field.get(null);
+        codec = Compiled.good("changes", output).codec("changes.ThingService", "THING_CHANGE");
     }
 
     private Object read(String json) {

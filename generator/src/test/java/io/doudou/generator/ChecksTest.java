@@ -36,14 +36,13 @@ class ChecksTest {
             var file = name + ".properties";
             Files.copy(Path.of("src/test/resources/messages", file), output.resolve(file));
         }
-        var loader = ServedFixture.compiled("checks", output, List.of());
-        var contract = loader.loadClass("checks.LoanService");
+        var compiled = Compiled.good("checks", output);
         var service =
                 Proxy.newProxyInstance(
-                        loader,
-                        new Class<?>[] {contract},
+                        compiled.loader(),
+                        new Class<?>[] {compiled.type("checks.LoanService")},
                         (_, method, _) -> method.getReturnType() == int.class ? 7 : "found");
-        routes = ServedFixture.routes(loader, "checks.LoanService", service);
+        routes = compiled.routes("checks.LoanService", service);
     }
 
     private static int post(String json, String language) throws Exception {
@@ -202,13 +201,7 @@ class ChecksTest {
                 """
                         .formatted(members);
         var file = Files.writeString(folder.resolve("SmallService.java"), source);
-        var compilation =
-                Compilation.of(Compilation.Compiler.JAVAC, List.of(file), folder, List.of(options));
-        assertThat(compilation.problems()).isEmpty();
-        var loader = compilation.load();
-        var contract = loader.loadClass("small.SmallService");
-        var service = Proxy.newProxyInstance(loader, new Class<?>[] {contract}, (_, _, _) -> "ok");
-        return ServedFixture.routes(loader, contract.getName(), service);
+        return Compiled.file(file, options).routesReturning("small.SmallService", "ok");
     }
 
     private static int get(Routes small, String query) throws Exception {

@@ -26,13 +26,8 @@ class ClinicTest {
 
     @BeforeEach
     void start() throws Exception {
-        clinic =
-                ServedFixture.of(
-                        "clinic",
-                        output,
-                        List.of("-Adoudou.json=tolerant"),
-                        "clinic.ClinicService",
-                        "clinic.Clinic");
+        var compiled = Compiled.good("clinic", output, "-Adoudou.json=tolerant");
+        clinic = ServedFixture.of(compiled, "clinic.ClinicService", "clinic.Clinic");
     }
 
     @AfterEach

@@ -2,6 +2,7 @@ package io.doudou.generator;
 
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 import javax.annotation.processing.Processor;
 import javax.tools.Diagnostic;
@@ -98,17 +99,17 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
 
     /** The compiler's diagnostics, one line each: {@code Name.java:12 the message}. */
     List<String> problems() {
-        return diagnostics.stream()
-                .filter(each -> each.getKind() != Diagnostic.Kind.NOTE)
-                .map(Compilation::line)
-                .sorted()
-                .toList();
+        return lines(kind -> kind != Diagnostic.Kind.NOTE);
     }
 
     /** As {@link #problems}, but only the errors. */
     List<String> errors() {
+        return lines(kind -> kind == Diagnostic.Kind.ERROR);
+    }
+
+    private List<String> lines(Predicate<Diagnostic.Kind> isWanted) {
         return diagnostics.stream()
-                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .filter(each -> isWanted.test(each.getKind()))
                 .map(Compilation::line)
                 .sorted()
                 .toList();
@@ -142,10 +143,8 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
                         message);
     }
 
-    private static String classPath(Path output) {
-        return Stream.of(System.getProperty("java.class.path"), output.toString())
-                .reduce((one, other) -> one + java.io.File.pathSeparator + other)
-                .orElseThrow();
+    static String classPath(Path output) {
+        return System.getProperty("java.class.path") + File.pathSeparator + output;
     }
 
     private static URL url(Path folder) {

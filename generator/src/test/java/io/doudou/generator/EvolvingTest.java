@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 
 /** How generated codecs handle unknown enum constants and numbers in strings. */
 class EvolvingTest {
@@ -27,21 +26,17 @@ class EvolvingTest {
             """;
 
     @TempDir static Path output;
-    private static ClassLoader loader;
+    private static Compiled compiled;
 
     private final Problems problems = new Problems();
 
     @BeforeAll
     static void compile() {
-        var folder = Path.of("src/test/resources/good/evolving");
-        loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
+        compiled = Compiled.good("evolving", output);
     }
 
-    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     private static JsonCodec<Object> codec(String name) throws ReflectiveOperationException {
-        var field = loader.loadClass("evolving.EvolvingServiceJson").getDeclaredField(name);
-        field.setAccessible(true);
-        return (JsonCodec<Object>) field.get(null);
+        return compiled.codec("evolving.EvolvingService", name);
     }
 
     private static byte[] bytes(String json) {

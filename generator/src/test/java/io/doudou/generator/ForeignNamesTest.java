@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 
 /** Names that Java does not allow, in queries, forms, enums and sealed interfaces, and any JSON. */
@@ -24,7 +23,7 @@ class ForeignNamesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        store = ServedFixture.of("foreign", output, List.of(), SERVICE, "foreign.Store");
+        store = ServedFixture.of(Compiled.good("foreign", output), SERVICE, "foreign.Store");
     }
 
     @AfterAll
@@ -74,8 +73,8 @@ class ForeignNamesTest {
     /** A {@code @Remote} service may have paths that our server does not support. */
     @Test
     void aServiceThatIsOnlyCalledHasAClientAndNoRoutes() throws Exception {
-        assertThat(store.loader.loadClass("foreign.ParcelServiceClient")).isNotNull();
-        assertThatThrownBy(() -> store.loader.loadClass("foreign.ParcelServiceRoutes"))
+        assertThat(store.compiled.type("foreign.ParcelServiceClient")).isNotNull();
+        assertThatThrownBy(() -> store.compiled.type("foreign.ParcelServiceRoutes"))
                 .isInstanceOf(ClassNotFoundException.class);
     }
 

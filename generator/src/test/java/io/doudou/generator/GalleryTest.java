@@ -30,7 +30,7 @@ class GalleryTest {
 
     @BeforeAll
     static void start() throws Exception {
-        gallery = ServedFixture.of("gallery", output, List.of(), SERVICE, "gallery.Gallery");
+        gallery = ServedFixture.of(Compiled.good("gallery", output), SERVICE, "gallery.Gallery");
     }
 
     @AfterAll
@@ -72,9 +72,9 @@ class GalleryTest {
     /** Raw bodies that are kept in memory have the same size limit as JSON. */
     @Test
     void onlyStreamsAreLongerThanOtherBodies() throws Exception {
-        var service = gallery.loader.loadClass("gallery.Gallery").getConstructor().newInstance();
+        var service = gallery.compiled.type("gallery.Gallery").getConstructor().newInstance();
         var taken =
-                ServedFixture.routes(gallery.loader, SERVICE, service).list().stream()
+                gallery.compiled.routes(SERVICE, service).list().stream()
                         .filter(route -> route.method().equals("PUT"))
                         .map(route -> route.name() + " " + route.consumes().orElseThrow())
                         .toList();
@@ -104,7 +104,7 @@ class GalleryTest {
     }
 
     private static CountDownLatch begun() throws Exception {
-        Field served = gallery.loader.loadClass("gallery.Gallery").getField("BEGUN");
+        Field served = gallery.compiled.type("gallery.Gallery").getField("BEGUN");
         return (CountDownLatch) served.get(null);
     }
 

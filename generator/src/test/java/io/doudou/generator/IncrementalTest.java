@@ -129,8 +129,8 @@ class IncrementalTest {
     /** Compiles some of the sources, and returns the origins of each generated file. */
     private Map<String, List<String>> compile(String... names) throws IOException {
         var javac = ToolProvider.getSystemJavaCompiler();
-        var classPath = System.getProperty("java.class.path") + java.io.File.pathSeparator + output;
-        var arguments = List.of("-d", output.toString(), "-classpath", classPath);
+        var arguments =
+                List.of("-d", output.toString(), "-classpath", Compilation.classPath(output));
         try (var files = new Origins(javac.getStandardFileManager(null, Locale.ENGLISH, UTF_8))) {
             var units = Arrays.stream(names).map(sources::resolve).toList();
             var task =

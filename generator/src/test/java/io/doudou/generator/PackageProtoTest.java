@@ -1,10 +1,10 @@
 package io.doudou.generator;
 
+import static io.doudou.generator.ProtoSources.lines;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-
-import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,9 +20,6 @@ import java.util.TreeMap;
 
 /** The {@code .proto} files for two interfaces of one package that share messages. */
 class PackageProtoTest {
-
-    private static final RequiredTool PROTOC =
-            new RequiredTool("protoc", "apt-get install protobuf-compiler");
 
     private static final String USERS = "Users.proto.lock";
     private static final String ORDERS = "Orders.proto.lock";
@@ -75,10 +72,6 @@ class PackageProtoTest {
         return locks;
     }
 
-    private static List<String> lines(String lock) {
-        return lock.lines().filter(line -> !line.startsWith("#")).toList();
-    }
-
     @Test
     void sharedTypesAreDefinedOnceAndProtocAcceptsAllFiles() throws Exception {
         var files = files(Map.of());
@@ -87,14 +80,9 @@ class PackageProtoTest {
                 .containsOnlyKeys(
                         "Users.proto", USERS, "Orders.proto", ORDERS, "messages.proto", MESSAGES);
         var protos = new TreeMap<String, String>();
-        files.texts()
-                .forEach(
-                        (name, text) -> {
-                            if (name.endsWith(ProtoFiles.SUFFIX)) {
-                                protos.put("shop/" + name, text);
-                            }
-                        });
-        var understood = ProtoSources.descriptors(PROTOC.require(), protos, folder);
+        files.texts().forEach((name, text) -> protos.put("shop/" + name, text));
+        protos.keySet().removeIf(name -> !name.endsWith(ProtoFiles.SUFFIX));
+        var understood = ProtoSources.descriptors(protos, folder);
         var messages = new TreeMap<String, List<String>>();
         for (var file : understood.getFileList()) {
             messages.put(

@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import static io.doudou.generator.ProtoSources.lines;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -31,10 +33,6 @@ class ProtoFileTest {
                         .formatted(members));
         return ProtoSources.of(
                 List.of(source), "desk.Desk", Optional.of(lock).filter(text -> !text.isEmpty()));
-    }
-
-    private static List<String> lines(String lock) {
-        return lock.lines().filter(line -> !line.startsWith("#")).toList();
     }
 
     @Test

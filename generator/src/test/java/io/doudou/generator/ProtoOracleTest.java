@@ -9,7 +9,6 @@ import io.doudou.codec.Codec;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
-import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 
 /**
@@ -26,8 +24,6 @@ import java.util.Random;
  */
 class ProtoOracleTest {
 
-    private static final RequiredTool PROTOC =
-            new RequiredTool("protoc", "apt-get install protobuf-compiler");
     private static final int ROUNDS = Integer.getInteger("doudou.fuzz.rounds", 50);
     private static final long SEED = Long.getLong("doudou.fuzz.seed", System.nanoTime());
     private static final String REPLAY = "replay with -Ddoudou.fuzz.seed=" + SEED;
@@ -49,10 +45,9 @@ class ProtoOracleTest {
                 "events.OrderEvents"
             })
     void theBytesOfRandomMessagesAreThoseOfGooglesLibrary(String service) throws Exception {
-        var protoc = PROTOC.require();
         var proto = ProtoSources.file(service);
         assertThat(proto.problems()).isEmpty();
-        var file = ProtoSources.descriptor(protoc, proto.proto(), output);
+        var file = ProtoSources.descriptor(proto.proto(), output);
         var shapes = shapes(service);
         assertThat(file.getMessageTypes()).hasSameSizeAs(shapes.messages());
         var codec = Encodings.protobuf();
@@ -85,13 +80,7 @@ class ProtoOracleTest {
     }
 
     private ServiceShapes shapes(String service) throws Exception {
-        var folder = ProtoSources.folder(service);
-        var classes = output.resolve("classes");
-        Files.createDirectories(classes);
-        var compilation = Compilation.of(Compilation.Compiler.JAVAC, folder, classes, List.of());
-        assertThat(compilation.errors()).isEmpty();
-        var method = compilation.load().loadClass(service + "Shapes").getDeclaredMethod("shapes");
-        method.setAccessible(true);
-        return (ServiceShapes) method.invoke(null);
+        var classes = Files.createDirectories(output.resolve("classes"));
+        return Compiled.good(service.substring(0, service.indexOf('.')), classes).shapes(service);
     }
 }

@@ -6,6 +6,8 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.sun.source.util.JavacTask;
 
+import io.doudou.testkit.RequiredTool;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +23,9 @@ import javax.tools.ToolProvider;
 
 /** Services of the folder {@code good} as {@code .proto} files. */
 final class ProtoSources {
+
+    private static final RequiredTool PROTOC =
+            new RequiredTool("protoc", "apt-get install protobuf-compiler");
 
     private ProtoSources() {}
 
@@ -75,15 +80,14 @@ final class ProtoSources {
     }
 
     /** The descriptor that {@code protoc} compiles from a file. Fails even on a warning. */
-    static FileDescriptor descriptor(Path protoc, String proto, Path folder) throws Exception {
-        var set = descriptors(protoc, Map.of("a.proto", proto), folder);
+    static FileDescriptor descriptor(String proto, Path folder) throws Exception {
+        var set = descriptors(Map.of("a.proto", proto), folder);
         return FileDescriptor.buildFrom(set.getFile(0), new FileDescriptor[0]);
     }
 
     /** The descriptors that {@code protoc} compiles from several files. Fails even on a warning. */
-    static FileDescriptorSet descriptors(Path protoc, Map<String, String> files, Path folder)
-            throws Exception {
-        var command = new ArrayList<>(List.of(protoc.toString(), "-oset.bin"));
+    static FileDescriptorSet descriptors(Map<String, String> files, Path folder) throws Exception {
+        var command = new ArrayList<>(List.of(PROTOC.require().toString(), "-oset.bin"));
         for (var file : files.entrySet()) {
             var path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());
@@ -99,5 +103,10 @@ final class ProtoSources {
         assertThat(said).as(files.toString()).isEmpty();
         assertThat(process.waitFor()).isZero();
         return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("set.bin")));
+    }
+
+    /** The lines of a field-number file, without comments. */
+    static List<String> lines(String lock) {
+        return lock.lines().filter(line -> !line.startsWith("#")).toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import static io.doudou.generator.Compiled.codec;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
@@ -36,18 +38,18 @@ class RoundTripTest {
     private static final long SEED = 20261122;
     private static final int VALUES = 50;
 
+    private final Samples samples =
+            new Samples(RandomGeneratorFactory.of("L64X128MixRandom").create(SEED));
+
     @TempDir private Path output;
 
     @ParameterizedTest
-    @CsvSource({"types, types.TypeServiceJson", "choices, choices.ShapeServiceJson"})
-    void valuesSurviveAJsonRoundTrip(String folder, String codecs) throws Exception {
-        var samples = new Samples(RandomGeneratorFactory.of("L64X128MixRandom").create(SEED));
-        for (var field : codecs(folder, codecs)) {
-            var argument = ((AnnotatedParameterizedType) field.getAnnotatedType());
-            var type = argument.getAnnotatedActualTypeArguments()[0];
+    @CsvSource({"types, types.TypeService", "choices, choices.ShapeService"})
+    void valuesSurviveAJsonRoundTrip(String folder, String service) throws Exception {
+        for (var field : codecs(Compiled.good(folder, output), service)) {
             var codec = codec(field);
             for (int i = 0; i < VALUES; i++) {
-                checkRoundTrip(field.getName() + " " + i, codec, samples.of(type));
+                checkRoundTrip(field.getName() + " " + i, codec, sample(field));
             }
         }
     }
@@ -56,18 +58,13 @@ class RoundTripTest {
     @ParameterizedTest
     @CsvSource({"types, types.TypeService", "choices, choices.ShapeService"})
     void valuesSurviveARoundTripInOtherEncodings(String folder, String service) throws Exception {
-        var samples = new Samples(RandomGeneratorFactory.of("L64X128MixRandom").create(SEED));
-        var codecs = codecs(folder, service + "Json");
-        var loader = codecs.getFirst().getDeclaringClass().getClassLoader();
-        var messages = messages(loader.loadClass(service + "Shapes"));
-        for (var field : codecs) {
-            var type =
-                    ((AnnotatedParameterizedType) field.getAnnotatedType())
-                            .getAnnotatedActualTypeArguments()[0];
+        var compiled = Compiled.good(folder, output);
+        var messages = messages(compiled.shapes(service));
+        for (var field : codecs(compiled, service)) {
             var shape = messages.get(field.getName());
             assertThat(shape).as(field.getName()).isNotNull();
             for (int i = 0; i < VALUES; i++) {
-                var value = samples.of(type);
+                var value = sample(field);
                 var json = JsonWriter.write(codec(field), value);
                 var packed = thereAndBack(Encodings.messagePack(), shape, json);
                 checkEqual(field, json, packed, value, "nothing");
@@ -83,17 +80,12 @@ class RoundTripTest {
     @CsvSource({"types, types.TypeService", "choices, choices.ShapeService"})
     void protobufIsReadAndWrittenWithoutJsonInBetween(String folder, String service)
             throws Exception {
-        var samples = new Samples(RandomGeneratorFactory.of("L64X128MixRandom").create(SEED));
-        var codecs = codecs(folder, service + "Json");
-        var loader = codecs.getFirst().getDeclaringClass().getClassLoader();
-        var messages = messages(loader.loadClass(service + "Shapes"));
-        for (var field : codecs) {
-            var type =
-                    ((AnnotatedParameterizedType) field.getAnnotatedType())
-                            .getAnnotatedActualTypeArguments()[0];
+        var compiled = Compiled.good(folder, output);
+        var messages = messages(compiled.shapes(service));
+        for (var field : codecs(compiled, service)) {
             var shape = requireNonNull(messages.get(field.getName()));
             for (int i = 0; i < VALUES; i++) {
-                checkDirect(field.getName() + " " + i, shape, codec(field), samples.of(type));
+                checkDirect(field.getName() + " " + i, shape, codec(field), sample(field));
             }
         }
     }
@@ -148,11 +140,9 @@ class RoundTripTest {
     }
 
     /** The messages of a service by the names of the constants that hold their codecs. */
-    private static Map<String, MessageShape> messages(Class<?> shapes) throws Exception {
-        var method = shapes.getDeclaredMethod("shapes");
-        method.setAccessible(true);
+    private static Map<String, MessageShape> messages(ServiceShapes shapes) {
         var messages = new HashMap<String, MessageShape>();
-        for (var message : ((ServiceShapes) method.invoke(null)).messages()) {
+        for (var message : shapes.messages()) {
             var words = message.name().replaceAll("\\d$", "").replaceAll("([a-z])([A-Z])", "$1_$2");
             messages.put(words.toUpperCase(Locale.ROOT), message);
         }
@@ -167,12 +157,7 @@ class RoundTripTest {
                 {"aBoolean": 1, "a_byte": 128, "aShort": "1", "anInt": 99999999999, "aLong": 1.5,
                  "aFloat": 1e99, "aDouble": null, "unknown": {}}
                 """;
-        var codec =
-                codec(
-                        codecs("types", "types.TypeServiceJson").stream()
-                                .filter(field -> field.getName().equals("PRIMITIVES"))
-                                .findFirst()
-                                .orElseThrow());
+        var codec = Compiled.good("types", output).codec("types.TypeService", "PRIMITIVES");
         var value = JsonReader.read(bytes(json), "value", codec, problems);
         assertThat(value).isNull();
         assertThat(problems.list())
@@ -201,23 +186,17 @@ class RoundTripTest {
                 .isEqualTo(value);
     }
 
-    private List<Field> codecs(String folder, String className) throws ClassNotFoundException {
-        var compilation =
-                Compilation.of(
-                        Compilation.Compiler.JAVAC,
-                        Path.of("src/test/resources/good", folder),
-                        output,
-                        List.of());
-        return Arrays.stream(compilation.load().loadClass(className).getDeclaredFields())
+    /** The constants that hold the codecs of a service. */
+    private static List<Field> codecs(Compiled compiled, String service) throws Exception {
+        return Arrays.stream(compiled.type(service + "Json").getDeclaredFields())
                 .filter(field -> field.getType() == JsonCodec.class)
                 .toList();
     }
 
-    /** The generated codecs are package-private. */
-    @SuppressWarnings("unchecked")
-    private static JsonCodec<Object> codec(Field field) throws IllegalAccessException {
-        field.setAccessible(true);
-        return (JsonCodec<Object>) field.get(null);
+    /** A random value for the codec in this constant. */
+    private Object sample(Field field) {
+        var codec = (AnnotatedParameterizedType) field.getAnnotatedType();
+        return samples.of(codec.getAnnotatedActualTypeArguments()[0]);
     }
 
     private static String text(byte[] json) {

@@ -2,7 +2,6 @@ package io.doudou.generator;
 
 import io.doudou.app.Application;
 import io.doudou.http.HttpOptions;
-import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
 
@@ -16,62 +15,44 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 
-/** Services of a folder of {@code good}, compiled and served, with a caller in another program. */
+/** Compiled services behind a server, with a plain HTTP client and their generated clients. */
 final class ServedFixture implements AutoCloseable {
 
-    final ClassLoader loader;
+    final Compiled compiled;
     private final HttpClient http = HttpClient.newHttpClient();
     private final Application server;
+    private final String address;
 
-    private ServedFixture(ClassLoader loader, Application server) {
-        this.loader = loader;
+    private ServedFixture(Compiled compiled, Application server, String root) {
+        this.compiled = compiled;
         this.server = server;
+        this.address = server.address() + root;
     }
 
-    /** Compiles and serves the folder; {@code services} alternates interface and implementation. */
-    static ServedFixture of(String folder, Path output, List<String> options, String... services)
+    /** Serves the services; {@code services} alternates interface and implementation. */
+    static ServedFixture of(Compiled compiled, String... services) throws Exception {
+        return below("", compiled, services);
+    }
+
+    /** As {@link #of}, below a root path. */
+    static ServedFixture below(String root, Compiled compiled, String... services)
             throws Exception {
-        var loader = compiled(folder, output, options);
         var local = Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
-        var server = Application.with(local);
+        var server = Application.with(local.with(HttpOptions.ROUTE_ROOT_PATH, root));
         for (int i = 0; i < services.length; i += 2) {
-            var implementation = loader.loadClass(services[i + 1]).getConstructor().newInstance();
-            server.serve(routes(loader, services[i], implementation));
+            var implementation = compiled.type(services[i + 1]).getConstructor().newInstance();
+            server.serve(compiled.routes(services[i], implementation));
         }
-        return new ServedFixture(loader, server.start());
-    }
-
-    /** The classes of a folder, which compiles without a warning. */
-    static ClassLoader compiled(String folder, Path output, List<String> options) {
-        var source = Path.of("src/test/resources/good", folder);
-        var compilation = Compilation.of(Compilation.Compiler.JAVAC, source, output, options);
-        if (!compilation.problems().isEmpty()) {
-            throw new IllegalStateException(String.join("\n", compilation.problems()));
-        }
-        return compilation.load();
-    }
-
-    static Routes routes(ClassLoader loader, String service, Object implementation)
-            throws ReflectiveOperationException {
-        return (Routes)
-                loader.loadClass(service + "Routes")
-                        .getMethod("of", loader.loadClass(service))
-                        .invoke(null, implementation);
+        return new ServedFixture(compiled, server.start(), root);
     }
 
     /** Sends a plain HTTP request, without the generated client. */
     HttpResponse<String> ask(String method, String target, String body, String... headers)
             throws IOException, InterruptedException {
-        var request =
-                HttpRequest.newBuilder(URI.create(server.address() + target))
-                        .method(
-                                method,
-                                body.isEmpty()
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(body));
+        var content = body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body);
+        var request = HttpRequest.newBuilder(URI.create(address + target)).method(method, content);
         if (headers.length > 0) {
             request.headers(headers);
         }
@@ -80,8 +61,8 @@ final class ServedFixture implements AutoCloseable {
 
     /** The result of a method of the generated client, called over the network. */
     Object call(String service, String method, Object... arguments) throws Exception {
-        var address = Map.of("FIXTURE", server.address());
-        try (var caller = Application.with(Settings.load(new String[0], address, Path.of("")))) {
+        var known = Map.of("FIXTURE", address);
+        try (var caller = Application.with(Settings.load(new String[0], known, Path.of("")))) {
             return call(caller.client("fixture"), service, method, arguments);
         }
     }
@@ -95,7 +76,7 @@ final class ServedFixture implements AutoCloseable {
     private Object call(ServiceClient by, String service, String method, Object... arguments)
             throws Exception {
         var client =
-                loader.loadClass(service + "Client")
+                compiled.type(service + "Client")
                         .getMethod("of", ServiceClient.class)
                         .invoke(null, by);
         var called =

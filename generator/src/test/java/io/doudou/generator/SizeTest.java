@@ -31,13 +31,7 @@ class SizeTest {
     void aThousandOperationsWithARecordEachCompileAndAreServed() throws Exception {
         var source = output.resolve("LargeService.java");
         Files.writeString(source, source(OPERATIONS));
-        var compilation =
-                Compilation.of(Compilation.Compiler.JAVAC, List.of(source), output, List.of());
-        assertThat(compilation.problems()).isEmpty();
-        var loader = compilation.load();
-        var service = loader.loadClass("large.LargeService");
-        var of = loader.loadClass("large.LargeServiceRoutes").getMethod("of", service);
-        var routes = (io.doudou.http.Routes) of.invoke(null, new Object[] {null});
+        var routes = Compiled.file(source).routes("large.LargeService", null);
         assertThat(routes.list()).hasSize(OPERATIONS);
         assertThat(routes.shapes().get().procedures()).hasSize(OPERATIONS);
     }

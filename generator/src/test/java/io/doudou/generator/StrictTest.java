@@ -3,7 +3,6 @@ package io.doudou.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
@@ -18,32 +17,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** In strict mode, a service rejects unknown parameters and members by name. */
 class StrictTest {
 
     @TempDir static Path output;
-    private static ClassLoader loader;
+    private static Compiled compiled;
     private static Routes routes;
 
     @BeforeAll
     static void compile() throws Exception {
-        var folder = Path.of("src/test/resources/good/strict");
-        var options = List.of("-Adoudou.strict=true");
-        loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, options).load();
-        var contract = loader.loadClass("strict.StrictService");
-        var service =
-                Proxy.newProxyInstance(loader, new Class<?>[] {contract}, (_, _, _) -> "done");
-        routes =
-                (Routes)
-                        loader.loadClass("strict.StrictServiceRoutes")
-                                .getMethod("of", contract)
-                                .invoke(null, service);
+        compiled = Compiled.good("strict", output, "-Adoudou.strict=true");
+        routes = compiled.routesReturning("strict.StrictService", "done");
     }
 
     private static byte[] bytes(String text) {
@@ -70,11 +58,8 @@ class StrictTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked") // The generated codecs are package-private.
     void anUnknownMemberIsNamedInRequestsOnly() throws Exception {
-        var field = loader.loadClass("strict.StrictServiceJson").getDeclaredField("PET");
-        field.setAccessible(true);
-        var codec = (JsonCodec<Object>) field.get(null);
+        var codec = compiled.codec("strict.StrictService", "PET");
         var problems = new Problems();
         JsonReader.read(bytes("{\"type\":\"Cat\",\"name\":\"a\"}"), "pet", codec, problems);
         var more = bytes("{\"type\":\"Cat\",\"name\":\"a\",\"age\":{\"years\":3}}");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -30,15 +30,10 @@ class StylesTest {
 
     @BeforeAll
     static void start() throws Exception {
+        var compiled = Compiled.good("../styles", output);
         styles =
                 ServedFixture.of(
-                        "../styles",
-                        output,
-                        List.of(),
-                        SERVICE,
-                        "styles.Styles",
-                        "styles.SizeService",
-                        "styles.Sizes");
+                        compiled, SERVICE, "styles.Styles", "styles.SizeService", "styles.Sizes");
     }
 
     @AfterAll
@@ -61,8 +56,7 @@ class StylesTest {
         assertThat(clamped.body())
                 .isEqualTo(
                         "{\"first\":9223372036854775807,\"others\":[-9223372036854775808,1000]}");
-        assertThat(styles.ask("POST", "/pages/1.5", pages, "Content-Type", JSON).body())
-                .contains("must be a whole number");
+        assertThat(postJson("/pages/1.5", pages)).contains("must be a whole number");
     }
 
     @Test
@@ -75,8 +69,7 @@ class StylesTest {
     @Test
     void aTextIsAJsonBodyOfAnyType() throws Exception {
         assertThat(styles.call(SERVICE, "word", "hi")).isEqualTo("hi");
-        assertThat(styles.ask("POST", "/words", "\"hi\"", "Content-Type", JSON).body())
-                .isEqualTo("\"hi\"");
+        assertThat(postJson("/words", "\"hi\"")).isEqualTo("\"hi\"");
     }
 
     @Test
@@ -140,17 +133,16 @@ class StylesTest {
     @Test
     void membersWithoutAComponentAreKept() throws Exception {
         var item = "{\"id\":7,\"colour\":\"red\",\"others\":\"few\"}";
-        assertThat(styles.ask("POST", "/items", item, "Content-Type", JSON).body()).isEqualTo(item);
-        assertThat(styles.ask("POST", "/items", "{\"id\":7,\"a\":1}", "Content-Type", JSON).body())
-                .contains("\"item.a\"");
+        assertThat(postJson("/items", item)).isEqualTo(item);
+        assertThat(postJson("/items", "{\"id\":7,\"a\":1}")).contains("\"item.a\"");
     }
 
     @Test
     void aRecordMayRefuseMembersThatItHasNoComponentFor() throws Exception {
         var seat = "{\"type\":\"Seat\",\"row\":1,\"number\":7}";
-        assertThat(styles.ask("POST", "/seats", seat, "Content-Type", JSON).body()).isEqualTo(seat);
+        assertThat(postJson("/seats", seat)).isEqualTo(seat);
         var wrong = seat.replace("number", "numbr");
-        assertThat(styles.ask("POST", "/seats", wrong, "Content-Type", JSON).body())
+        assertThat(postJson("/seats", wrong))
                 .contains("{\"name\":\"place.numbr\",\"detail\":\"is not known\"}");
         var stand = "{\"type\":\"Stand\",\"name\":\"A\",\"row\":1}";
         assertThat(styles.ask("POST", "/seats", stand, "Content-Type", JSON).statusCode())
@@ -183,15 +175,14 @@ class StylesTest {
     }
 
     private static String order(String query, String json) throws Exception {
-        return styles.ask("POST", "/orders" + query, json, "Content-Type", JSON).body();
+        return postJson("/orders" + query, json);
     }
 
     @Test
     void aComponentThatOmitsNullIsLeftOutAndNeverNull() throws Exception {
-        assertThat(styles.ask("POST", "/boxes", "{\"width\":2}", "Content-Type", JSON).body())
-                .isEqualTo("{\"width\":2}");
+        assertThat(postJson("/boxes", "{\"width\":2}")).isEqualTo("{\"width\":2}");
         var nulls = "{\"width\":2,\"height\":null,\"labels\":null}";
-        assertThat(styles.ask("POST", "/boxes", nulls, "Content-Type", JSON).body())
+        assertThat(postJson("/boxes", nulls))
                 .contains("{\"name\":\"box.height\",\"detail\":\"must not be null\"}")
                 .contains("\"box.labels\"");
         var box = type("Box").getConstructors()[0].newInstance(2, null, List.of("a"));
@@ -202,9 +193,8 @@ class StylesTest {
     void aParameterThatMayBeLeftOutIsNeitherEmptyNorNull() throws Exception {
         assertThat(styles.ask("GET", "/sizes", "").body()).isEqualTo("false");
         assertThat(styles.ask("GET", "/sizes?size=", "").statusCode()).isEqualTo(400);
-        assertThat(styles.ask("POST", "/sizes", "[1]", "Content-Type", JSON).body()).isEqualTo("1");
-        assertThat(styles.ask("POST", "/sizes", "null", "Content-Type", JSON).body())
-                .contains("must not be null");
+        assertThat(postJson("/sizes", "[1]")).isEqualTo("1");
+        assertThat(postJson("/sizes", "null")).contains("must not be null");
     }
 
     @Test
@@ -239,9 +229,9 @@ class StylesTest {
         var pets =
                 "[{\"name\":\"Tom\",\"lives\":9},"
                     + "{\"name\":\"Rex\",\"barks\":true,\"friend\":{\"name\":\"Kit\",\"lives\":7}}]";
-        assertThat(styles.ask("POST", "/pets", pets, "Content-Type", JSON).body()).isEqualTo(pets);
+        assertThat(postJson("/pets", pets)).isEqualTo(pets);
         var wrong = "[{\"lives\":true}]";
-        assertThat(styles.ask("POST", "/pets", wrong, "Content-Type", JSON).body())
+        assertThat(postJson("/pets", wrong))
                 .contains("must be one of Cat, Dog: pets[0].lives must be a whole number")
                 .contains("or pets[0].name is required");
     }
@@ -339,9 +329,13 @@ class StylesTest {
 
     /** The document without blanks. */
     private static String document() throws IOException {
-        try (var file = styles.loader.getResourceAsStream("styles/StyleService.openapi.json")) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("\\s+", "");
-        }
+        return Files.readString(output.resolve("styles/StyleService.openapi.json"))
+                .replaceAll("\\s+", "");
+    }
+
+    /** The body of the response. */
+    private static String postJson(String target, String json) throws Exception {
+        return styles.ask("POST", target, json, "Content-Type", JSON).body();
     }
 
     private static String keeper(String body, String type) throws Exception {
@@ -367,6 +361,6 @@ class StylesTest {
     }
 
     private static Class<?> type(String name) throws ClassNotFoundException {
-        return styles.loader.loadClass(SERVICE + "$" + name);
+        return styles.compiled.type(SERVICE + "$" + name);
     }
 }

@@ -8,7 +8,6 @@ import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.Terms;
-import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.time.Ticker;
 
@@ -22,7 +21,6 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,17 +32,11 @@ class TopicsTest {
     private final LinkedBlockingQueue<List<Object>> heard = new LinkedBlockingQueue<>();
 
     @TempDir private Path output;
-    private ClassLoader loader = getClass().getClassLoader();
+    private Compiled compiled;
 
     @BeforeEach
     void compile() {
-        loader =
-                Compilation.of(
-                                Compilation.Compiler.JAVAC,
-                                Path.of("src/test/resources/good/events"),
-                                output,
-                                List.of())
-                        .load();
+        compiled = Compiled.good("events", output);
     }
 
     @AfterEach
@@ -91,7 +83,7 @@ class TopicsTest {
                 """
                 {"id":7,"lines":[{"product":"tea","count":2}],"at":"1970-01-01T00:00:00Z"}\
                 """;
-        var shape = shapes().topic("orders").orElseThrow();
+        var shape = compiled.shapes("events.OrderEvents").topic("orders").orElseThrow();
         for (var codec : List.of(Encodings.protobuf(), Encodings.messagePack())) {
             var body = codec.fromJson(shape, json.getBytes(StandardCharsets.UTF_8));
             var message = Message.of(body).with(Message.CONTENT_TYPE, codec.contentType());
@@ -114,12 +106,6 @@ class TopicsTest {
         assertThat(heard).isEmpty();
     }
 
-    private ServiceShapes shapes() throws Exception {
-        var method = type("OrderEventsShapes").getDeclaredMethod("shapes");
-        method.setAccessible(true);
-        return (ServiceShapes) method.invoke(null);
-    }
-
     @Test
     void anInvalidEventReachesNoListener() throws Exception {
         var dead = new LinkedBlockingQueue<Delivery>();
@@ -135,7 +121,7 @@ class TopicsTest {
         var contract = type("OrderEvents");
         var listener =
                 Proxy.newProxyInstance(
-                        loader,
+                        compiled.loader(),
                         new Class<?>[] {contract},
                         (self, method, values) -> note(method, values));
         var listeners = (Listeners) topics("of", contract).invoke(null, listener);
@@ -160,13 +146,12 @@ class TopicsTest {
 
     private Object placed(long id) throws Exception {
         var line = type("OrderEvents$Line").getConstructors()[0].newInstance("tea", 2);
-        return Arrays.stream(type("OrderEvents$Placed").getConstructors())
-                .findFirst()
-                .orElseThrow()
+        return type("OrderEvents$Placed")
+                .getConstructors()[0]
                 .newInstance(id, List.of(line), null, Instant.EPOCH);
     }
 
     private Class<?> type(String name) throws ClassNotFoundException {
-        return loader.loadClass("events." + name);
+        return compiled.type("events." + name);
     }
 }

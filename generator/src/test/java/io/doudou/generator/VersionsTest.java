@@ -9,7 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Two versions of an interface are served side by side at the same paths. */
 class VersionsTest {
@@ -21,9 +20,7 @@ class VersionsTest {
     static void start() throws Exception {
         shelves =
                 ServedFixture.of(
-                        "versions",
-                        output,
-                        List.of(),
+                        Compiled.good("versions", output),
                         "versions.ShelfService",
                         "versions.Shelves",
                         "versions.ShelfService2",

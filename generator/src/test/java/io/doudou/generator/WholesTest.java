@@ -16,59 +16,37 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** Record-level constraints are validated wherever a record is read from a request. */
 class WholesTest {
 
     @TempDir static Path output;
-    private static ClassLoader loader;
+    private static JsonCodec<Object> codec;
+    private static Routes routes;
 
     @BeforeAll
-    static void compile() {
-        var folder = Path.of("src/test/resources/good/wholes");
-        loader = Compilation.of(Compilation.Compiler.JAVAC, folder, output, List.of()).load();
+    static void compile() throws Exception {
+        var compiled = Compiled.good("wholes", output);
+        codec = compiled.codec("wholes.StayService", "STAY");
+        routes = compiled.routesReturning("wholes.StayService", "found");
     }
 
-    @SuppressWarnings("unchecked") // The generated codecs are package-private.
-    private static JsonCodec<Object> codec() throws ReflectiveOperationException {
-        var field = loader.loadClass("wholes.StayServiceJson").getDeclaredField("STAY");
-        field.setAccessible(true);
-        return (JsonCodec<Object>) field.get(null);
-    }
-
-    private static String problems(String json) throws ReflectiveOperationException {
+    private static String problems(String json) {
         var problems = new Problems();
-        JsonReader.read(json.getBytes(StandardCharsets.UTF_8), "stay", codec(), problems);
+        JsonReader.read(json.getBytes(StandardCharsets.UTF_8), "stay", codec, problems);
         return String.join(
                 "; ",
                 problems.list().stream().map(each -> each.name() + " " + each.detail()).toList());
     }
 
     private static Response get(String query) throws Exception {
-        var contract = loader.loadClass("wholes.StayService");
-        var service =
-                Proxy.newProxyInstance(loader, new Class<?>[] {contract}, (_, _, _) -> "found");
-        var routes =
-                (Routes)
-                        loader.loadClass("wholes.StayServiceRoutes")
-                                .getMethod("of", contract)
-                                .invoke(null, service);
         var request =
                 new Request(
-                        "GET",
-                        "/stays",
-                        query,
-                        Map.of(),
-                        FieldList.of(),
-                        Response.NO_BODY,
-                        "",
-                        "http");
+                        "GET", "", query, Map.of(), FieldList.of(), Response.NO_BODY, "", "http");
         return routes.list().get(1).handler().handle(request);
     }
 
@@ -85,7 +63,7 @@ class WholesTest {
     void aResponseIsNotCheckedAsAWhole() throws Exception {
         var problems = new Problems();
         var json = "{\"from\":3,\"to\":1,\"guest\":\"a\"}".getBytes(StandardCharsets.UTF_8);
-        assertThat(JsonReader.readAnswer(json, codec(), problems)).isNotNull();
+        assertThat(JsonReader.readAnswer(json, codec, problems)).isNotNull();
         assertThat(problems.list()).isEmpty();
     }
 
