@@ -1,5 +1,6 @@
 package io.doudou.gossip;
 
+import static io.doudou.gossip.GossipOptions.DialectChoice.GO_DOUDOU;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,14 +203,12 @@ class ClusterTest {
         var lonely = start(named("first").with(GossipOptions.SEED, nobody));
         assertThat(lonely.awaitJoined(Duration.ZERO)).isFalse();
 
-        var strict = named("second").with(GossipOptions.SEED, nobody);
-        assertThatThrownBy(
-                        () ->
-                                start(
-                                        strict.with(GossipOptions.STRICT, true)
-                                                .with(
-                                                        GossipOptions.JOIN_TIMEOUT,
-                                                        Duration.ofMillis(300))))
+        var strict =
+                named("second")
+                        .with(GossipOptions.SEED, nobody)
+                        .with(GossipOptions.STRICT, true)
+                        .with(GossipOptions.JOIN_TIMEOUT, Duration.ofMillis(300));
+        assertThatThrownBy(() -> start(strict))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("GDD_MEM_STRICT");
     }
@@ -226,27 +224,18 @@ class ClusterTest {
     void aMemberOfIp6TellsItsAddressInBothDialects() throws Exception {
         var ip6 = named("first").with(GossipOptions.BIND, "::1");
         var first = start(ip6);
-        var second =
-                start(
-                        ip6.with(GossipOptions.NAME, "second")
-                                .with(
-                                        GossipOptions.SEED,
-                                        "[::1]:" + first.self().address().port()));
+        var seed = "[::1]:" + first.self().address().port();
+        var second = start(ip6.with(GossipOptions.NAME, "second").with(GossipOptions.SEED, seed));
         assertThat(second.members()).hasSize(2);
         assertThat(first.self().address().host().length()).isEqualTo(16);
 
-        var text = start(ip6.with(GossipOptions.DIALECT, GossipOptions.DialectChoice.GO_DOUDOU));
+        var text = start(ip6.with(GossipOptions.DIALECT, GO_DOUDOU));
         assertThat(text.self().address().host().toString()).contains(":");
     }
 
     @Test
     void aNodeTakesOverTheDialectAndTheProfileOfItsSeed() {
-        var seed =
-                start(
-                        named("seed")
-                                .with(
-                                        GossipOptions.DIALECT,
-                                        GossipOptions.DialectChoice.GO_DOUDOU));
+        var seed = start(named("seed").with(GossipOptions.DIALECT, GO_DOUDOU));
         var node = start(seeded("node", seed));
 
         assertThat(node.stats().dialect()).isEqualTo(Dialect.GO_DOUDOU);
@@ -259,9 +248,7 @@ class ClusterTest {
                 start(
                         named("node")
                                 .with(GossipOptions.HOST, ".usersvc-headless.default.svc")
-                                .with(
-                                        GossipOptions.DIALECT,
-                                        GossipOptions.DialectChoice.GO_DOUDOU));
+                                .with(GossipOptions.DIALECT, GO_DOUDOU));
 
         assertThat(node.self().address().host())
                 .hasToString(MachineName.text() + ".usersvc-headless.default.svc");
@@ -273,17 +260,10 @@ class ClusterTest {
         var stays = start(named("stays"));
         var memory = GossipOptions.MEMORY;
         var remembering = named("node").with(memory, file.toString());
-        try (var changes = folder.getFileSystem().newWatchService()) {
-            folder.register(changes, StandardWatchEventKinds.ENTRY_CREATE);
-            var before = start(remembering.with(GossipOptions.SEED, text(stays)));
-            assertThat(changes.poll(10, TimeUnit.SECONDS)).isNotNull();
-            remembering = remembering.with(GossipOptions.PORT, before.self().address().port());
-            // The file is written under a temporary name first, and then renamed.
-            while (!Files.exists(file)) {
-                changes.poll(10, TimeUnit.MILLISECONDS);
-            }
-            before.abandon();
-        }
+        var before = start(remembering.with(GossipOptions.SEED, text(stays)));
+        remembering = remembering.with(GossipOptions.PORT, before.self().address().port());
+        eventually(() -> Files.exists(file));
+        before.abandon();
 
         var again = start(remembering);
 
@@ -299,8 +279,7 @@ class ClusterTest {
         var file = folder.resolve("members");
         var ticker = new ManualTicker();
         var settings = named("node").with(GossipOptions.MEMORY, file.toString());
-        var node = Cluster.with(settings).ticker(ticker).start();
-        started.add(node);
+        var node = start(Cluster.with(settings).ticker(ticker));
         var first = start(seeded("first", node));
         eventually(() -> Files.exists(file));
         var second = start(seeded("second", node));
@@ -319,8 +298,7 @@ class ClusterTest {
         var known = new CountDownLatch(1);
         var first = start(named("first"));
         var slow = seeded("second", first).with(GossipOptions.JOIN_TIMEOUT, Duration.ofMillis(1));
-        var second = Cluster.with(slow).names(name -> whenKnown(known, name)).start();
-        started.add(second);
+        var second = start(Cluster.with(slow).names(name -> whenKnown(known, name)));
         var heard = listen(second);
         first.join(text(second));
         assertThat(names(heard, 2)).containsExactlyInAnyOrder("first", "second");
@@ -353,18 +331,15 @@ class ClusterTest {
     @Test
     void aMemberGoesOnAfterAnErrorOfItsApplication() throws Exception {
         var heard = new LinkedBlockingQueue<String>();
-        var first =
-                Cluster.with(named("first"))
-                        .application(
-                                new ClusterApplication() {
-                                    @Override
-                                    public void received(Bytes payload) {
-                                        heard.add(payload.text());
-                                        throw new AssertionError(payload.text());
-                                    }
-                                })
-                        .start();
-        started.add(first);
+        var failing =
+                new ClusterApplication() {
+                    @Override
+                    public void received(Bytes payload) {
+                        heard.add(payload.text());
+                        throw new AssertionError(payload.text());
+                    }
+                };
+        var first = start(Cluster.with(named("first")).application(failing));
         var second = start(seeded("second", first));
 
         for (var message : List.of("one", "two")) {
@@ -414,7 +389,11 @@ class ClusterTest {
     }
 
     private Cluster start(Settings settings) {
-        var cluster = Cluster.with(settings).start();
+        return start(Cluster.with(settings));
+    }
+
+    private Cluster start(ClusterBuilder builder) {
+        var cluster = builder.start();
         started.add(cluster);
         return cluster;
     }

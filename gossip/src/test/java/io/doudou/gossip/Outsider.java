@@ -127,9 +127,7 @@ final class Outsider implements AutoCloseable {
 
     /** Reads until the node closes the connection. */
     static byte[] readAll(Socket stream) throws IOException {
-        var all = new ByteArrayOutputStream();
-        stream.getInputStream().transferTo(all);
-        return all.toByteArray();
+        return stream.getInputStream().readAllBytes();
     }
 
     /** Encrypts without padding, as version 1 does, but writes the given version byte. */

@@ -1,5 +1,7 @@
 package io.doudou.gossip;
 
+import static io.doudou.gossip.wire.Opened.accepted;
+
 import io.doudou.gossip.wire.Ack;
 import io.doudou.gossip.wire.Address;
 import io.doudou.gossip.wire.Alive;
@@ -9,10 +11,8 @@ import io.doudou.gossip.wire.Dialect;
 import io.doudou.gossip.wire.Envelope;
 import io.doudou.gossip.wire.Host;
 import io.doudou.gossip.wire.PacketCodec;
-import io.doudou.gossip.wire.PacketInbox;
 import io.doudou.gossip.wire.PacketMessage;
 import io.doudou.gossip.wire.Ping;
-import io.doudou.gossip.wire.Refusal;
 import io.doudou.gossip.wire.StreamMessage;
 import io.doudou.gossip.wire.Versions;
 import io.doudou.gossip.wire.WireLimits;
@@ -151,23 +151,7 @@ final class Rig implements Outlet {
 
     @Override
     public void send(Address to, byte[] packet) {
-        var messages = new ArrayList<PacketMessage>();
-        codec.open(
-                packet,
-                0,
-                packet.length,
-                new PacketInbox() {
-                    @Override
-                    public void receive(PacketMessage message) {
-                        messages.add(message);
-                    }
-
-                    @Override
-                    public void refuse(Refusal why) {
-                        throw new AssertionError(why);
-                    }
-                });
-        sent.add(new Sent(now, to, messages, packet));
+        sent.add(new Sent(now, to, accepted(codec, packet), packet));
     }
 
     @Override

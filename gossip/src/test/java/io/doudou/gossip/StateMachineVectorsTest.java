@@ -1,5 +1,7 @@
 package io.doudou.gossip;
 
+import static io.doudou.gossip.wire.Opened.accepted;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.MemberEvent.MemberDied;
@@ -17,12 +19,11 @@ import io.doudou.gossip.wire.Checksum;
 import io.doudou.gossip.wire.Dead;
 import io.doudou.gossip.wire.Dialect;
 import io.doudou.gossip.wire.Envelope;
+import io.doudou.gossip.wire.Hex;
 import io.doudou.gossip.wire.Host;
 import io.doudou.gossip.wire.NodeState;
 import io.doudou.gossip.wire.PacketCodec;
-import io.doudou.gossip.wire.PacketInbox;
 import io.doudou.gossip.wire.PacketMessage;
-import io.doudou.gossip.wire.Refusal;
 import io.doudou.gossip.wire.Status;
 import io.doudou.gossip.wire.Suspect;
 import io.doudou.gossip.wire.Versions;
@@ -47,12 +48,7 @@ class StateMachineVectorsTest {
     private static final Address BETA = new Address(LOOPBACK, 7001);
     private static final Address OTHER_PORT = new Address(LOOPBACK, 7002);
     private static final Address MAPPED =
-            new Address(
-                    Host.of(
-                            new byte[] {
-                                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xff, (byte) 0xff, 127, 0, 0, 1
-                            }),
-                    7001);
+            new Address(Host.of(Hex.bytes("00000000 00000000 0000ffff 7f000001")), 7001);
     private static final Address OWN = new Address(LOOPBACK, 7946);
     private static final Bytes M1 = Bytes.of("m1");
     private static final Bytes M2 = Bytes.of("m2");
@@ -244,22 +240,7 @@ class StateMachineVectorsTest {
         var queued = new ArrayList<byte[]>();
         news.take(100_000, 0, 1, queued);
         for (var message : queued) {
-            var packet = codec.seal(List.of(message), Checksum.LEFT_OUT);
-            codec.open(
-                    packet,
-                    0,
-                    packet.length,
-                    new PacketInbox() {
-                        @Override
-                        public void receive(PacketMessage received) {
-                            messages.add(received);
-                        }
-
-                        @Override
-                        public void refuse(Refusal why) {
-                            throw new AssertionError(why);
-                        }
-                    });
+            messages.addAll(accepted(codec, codec.seal(List.of(message), Checksum.LEFT_OUT)));
         }
         return messages;
     }

@@ -198,15 +198,8 @@ class TwoMembersTest {
         int port = FreePort.find();
         registry("first", port, 0, 7).register(Service.of("usersvc", List.of(NODE)));
         try (var watch = registry("second", 0, port, 1).watch("usersvc")) {
-            seen(
-                    watch,
-                    found ->
-                            !found.isEmpty()
-                                    && found.getFirst()
-                                            .nodes()
-                                            .getFirst()
-                                            .metadata()
-                                            .equals(Map.of("weight", "7")));
+            var weighted = new Node(NODE.id(), NODE.address(), Map.of("weight", "7"));
+            seen(watch, found -> found.equals(List.of(Service.of("usersvc", List.of(weighted)))));
         }
     }
 
@@ -236,10 +229,11 @@ class TwoMembersTest {
             before.register(Service.of("usersvc", List.of(NODE)));
             seen(watch, found -> found.size() == 1);
             registry("now", 0, port, 1).register(now);
-            while (caller.roster().sightings().stream()
-                    .noneMatch(seen -> seen.address().equals("http://127.0.0.1:7070"))) {
-                Thread.onSpinWait();
-            }
+            eventually(
+                    () ->
+                            caller.roster().sightings().stream()
+                                    .map(Sighting::address)
+                                    .anyMatch("http://127.0.0.1:7070"::equals));
 
             before.close();
 

@@ -193,14 +193,9 @@ class BombTest {
         var bomb = compressed(new byte[8 * MIB]);
         var reader = new StreamCodec(Envelope.plain(), limits, new Random(1)).requestReader();
 
-        assertThat(
-                        allocated(
-                                () ->
-                                        assertThat(reader.offer(ByteBuffer.wrap(bomb)))
-                                                .isEqualTo(
-                                                        new StreamReader.Refused(
-                                                                Refusal.TOO_LARGE))))
-                .isLessThan(4L * MIB);
+        var refused = new StreamReader.Refused(Refusal.TOO_LARGE);
+        Runnable offer = () -> assertThat(reader.offer(ByteBuffer.wrap(bomb))).isEqualTo(refused);
+        assertThat(allocated(offer)).isLessThan(4L * MIB);
     }
 
     /** Bytes arrive one by one where each causes another parse; the work stays bounded. */

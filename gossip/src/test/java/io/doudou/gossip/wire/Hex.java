@@ -3,11 +3,11 @@ package io.doudou.gossip.wire;
 import java.util.HexFormat;
 
 /** Bytes as tests write them: hexadecimal digits, with spaces where that helps. */
-final class Hex {
+public final class Hex {
 
     private Hex() {}
 
-    static byte[] bytes(String digits) {
+    public static byte[] bytes(String digits) {
         return HexFormat.of().parseHex(digits.replace(" ", ""));
     }
 

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -151,15 +150,15 @@ class MessageVectorsTest {
         var ping = new Ping(7, "n2", source);
         var alive = new Alive(1, "n1", new Address(host, 56200), Bytes.NIL, Versions.STANDARD);
 
-        assertThat(hex(codec.encode(ping)))
+        assertThat(Hex.text(codec.encode(ping)))
                 .isEqualTo(
                         "0085a44e6f6465a26e32a55365714e6f07aa536f7572636541646472a831302e302e302e"
                                 + "35aa536f757263654e6f6465a26e31aa536f75726365506f7274cddb88");
-        assertThat(hex(codec.encode(alive)))
+        assertThat(Hex.text(codec.encode(alive)))
                 .isEqualTo(
                         "0486a441646472a831302e302e302e35ab496e6361726e6174696f6e01a44d657461c0"
                                 + "a44e6f6465a26e31a4506f7274cddb88a356736ea6010502000000");
-        assertThat(hex(codec.seal(new Ack(7, Bytes.NIL), Checksum.ADDED)))
+        assertThat(Hex.text(codec.seal(new Ack(7, Bytes.NIL), Checksum.ADDED)))
                 .isEqualTo("0ca8cb2def0282a75061796c6f6164c0a55365714e6f07");
         assertThat(Opened.by(codec, codec.encode(alive)).all).containsExactly(alive);
     }
@@ -170,7 +169,7 @@ class MessageVectorsTest {
         var node = new NodeState("n1", address, Bytes.of("{}"), 1, Status.ALIVE, Versions.STANDARD);
         var state = new PushPull(true, List.of(node), Bytes.EMPTY);
 
-        assertThat(hex(plainStreams().sealRequest(state)))
+        assertThat(Hex.text(plainStreams().sealRequest(state)))
                 .isEqualTo(
                         "0683a44a6f696ec3a54e6f64657301ac5573657253746174654c656e0087a44164"
                                 + "6472a831302e302e302e35ab496e6361726e6174696f6e01a44d657461a2"
@@ -221,10 +220,9 @@ class MessageVectorsTest {
     @Test
     void aCompressedResponseOfGoDoudouIsRead() {
         var packet =
-                HexFormat.of()
-                        .parseHex(
-                                "0982a4416c676f00a3427566b70005083a05254c1e366fc29001566a4a99384e"
-                                        + "de1c0808");
+                Hex.bytes(
+                        "0982a4416c676f00a3427566b70005083a05254c1e366fc29001566a4a99384e"
+                                + "de1c0808");
 
         assertThat(Opened.by(codec, packet).all).containsExactly(new Ack(7, Bytes.NIL));
     }
@@ -249,9 +247,5 @@ class MessageVectorsTest {
 
     private static StreamCodec plainStreams() {
         return new StreamCodec(Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
-    }
-
-    private static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(bytes);
     }
 }

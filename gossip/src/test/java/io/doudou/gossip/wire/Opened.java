@@ -1,10 +1,12 @@
 package io.doudou.gossip.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the messages and refusals of decoded datagrams, in order. */
-final class Opened implements PacketInbox {
+public final class Opened implements PacketInbox {
 
     final List<PacketMessage> messages = new ArrayList<>();
     final List<Refusal> refusals = new ArrayList<>();
@@ -15,6 +17,13 @@ final class Opened implements PacketInbox {
         var opened = new Opened();
         codec.open(datagram, 0, datagram.length, opened);
         return opened;
+    }
+
+    /** The messages of a datagram that must be valid. */
+    public static List<PacketMessage> accepted(PacketCodec codec, byte[] datagram) {
+        var opened = by(codec, datagram);
+        assertThat(opened.refusals).isEmpty();
+        return opened.messages;
     }
 
     @Override

@@ -104,10 +104,8 @@ class WireFuzzTest {
         var opened = Opened.by(codec, input);
         assertThat(opened.all).isNotNull();
         for (var message : opened.messages) {
-            var again = new ArrayList<PacketMessage>();
             var sealed = codec.seal(message, Checksum.LEFT_OUT);
-            codec.open(sealed, 0, sealed.length, collecting(again));
-            assertThat(again).containsExactly(message);
+            assertThat(Opened.accepted(codec, sealed)).containsExactly(message);
         }
     }
 
@@ -218,20 +216,6 @@ class WireFuzzTest {
             }
         }
         return all;
-    }
-
-    private static PacketInbox collecting(List<PacketMessage> messages) {
-        return new PacketInbox() {
-            @Override
-            public void receive(PacketMessage message) {
-                messages.add(message);
-            }
-
-            @Override
-            public void refuse(Refusal why) {
-                throw new AssertionError("what was just sealed is refused: " + why);
-            }
-        };
     }
 
     /** An action on a mutated input. */
