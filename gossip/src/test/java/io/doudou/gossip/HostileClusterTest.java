@@ -1,6 +1,7 @@
 package io.doudou.gossip;
 
 import static io.doudou.gossip.Outsider.hex;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.doudou.gossip.wire.Bytes;
 import io.doudou.option.Settings;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -240,7 +242,7 @@ class HostileClusterTest {
                         lengths.add(payload.length());
                     }
                 };
-        try (var victim = Cluster.with(settings()).application(application).start();
+        try (var victim = stopped().application(application).start();
                 var sender = new Outsider(address(victim));
                 var longest = unfinished(sender, 19);
                 var second = unfinished(sender, 18);
@@ -303,7 +305,7 @@ class HostileClusterTest {
                 assertThat(other.receive(300)).isEmpty();
             }
 
-            assertThat(walled.stats().drops().get(Drop.NOT_ALLOWED)).isPositive();
+            eventually(() -> walled.stats().drops().get(Drop.NOT_ALLOWED) > 0);
             assertThat(walled.members()).hasSize(1);
             assertThat(keyed.members()).hasSize(1);
         }
@@ -311,7 +313,7 @@ class HostileClusterTest {
 
     @Test
     void responsesToUnknownHostsAreFewAndNoLongerThanTheRequests() {
-        try (var victim = Cluster.with(settings()).start();
+        try (var victim = stopped().start();
                 var target = new Outsider(address(victim));
                 var reflector = new Outsider(address(victim))) {
             var port = "cd%04x".formatted(target.address().getPort());
@@ -349,6 +351,11 @@ class HostileClusterTest {
                     .isEqualTo(first.self().address().port());
             second.abandon();
         }
+    }
+
+    /** A member whose clock stands still: nothing times out, and no rate limit is renewed. */
+    private static ClusterBuilder stopped() {
+        return Cluster.with(settings()).ticker(new ManualTicker());
     }
 
     private static Settings seeded(Settings settings, Cluster seed) {

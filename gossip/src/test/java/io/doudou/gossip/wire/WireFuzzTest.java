@@ -33,7 +33,9 @@ class WireFuzzTest {
     /** Far above what one input may cost, and far below what would hurt. */
     private static final long ALLOCATED_MAX = 8L * MIB;
 
+    /** CPU time, which does not grow while a busy machine stalls the thread. */
     private static final long NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
     private static final Key KEY = Key.of(new byte[16]);
 
     private final com.sun.management.ThreadMXBean threads =
@@ -130,14 +132,14 @@ class WireFuzzTest {
             var chance = new SplittableRandom(seed);
             var input = spoil(inputs, chance);
             long allocated = threads.getCurrentThreadAllocatedBytes();
-            long nanos = System.nanoTime();
+            long nanos = threads.getCurrentThreadCpuTime();
             try {
                 attempt.on(input, chance);
             } catch (RuntimeException | Error e) {
                 fail(replay(seed, input), e);
             }
             if (threads.getCurrentThreadAllocatedBytes() - allocated > ALLOCATED_MAX
-                    || System.nanoTime() - nanos > NANOS_MAX) {
+                    || threads.getCurrentThreadCpuTime() - nanos > NANOS_MAX) {
                 fail("too much memory or time: " + replay(seed, input));
             }
         }
