@@ -113,24 +113,23 @@ final class RemoteNodes {
     /**
      * Handles an announced instance.
      *
-     * @return whether it is a node of a followed service
      * @throws Malformed when it belongs to a followed service but is invalid
      */
-    boolean hear(AnnouncedInstance told, long now) {
+    void hear(AnnouncedInstance told, long now) {
         var service = serviceOf(told.name());
         if (service.isEmpty()) {
-            return false;
+            return;
         }
         var of = service.get();
         var id = idOf(told.name(), of);
         if (own.has(of.name, id)) {
-            return false;
+            return;
         }
         if (told.isGone()) {
             goodbye(of, id, now);
-            return false;
+        } else {
+            present(of, id, told, now);
         }
-        return present(of, id, told, now);
     }
 
     /** The followed service to which an instance name belongs; both names may contain dots. */
@@ -163,7 +162,7 @@ final class RemoteNodes {
         }
     }
 
-    private boolean present(FollowedService of, String id, AnnouncedInstance told, long now) {
+    private void present(FollowedService of, String id, AnnouncedInstance told, long now) {
         var known = of.nodes.get(id);
         if (known != null && known.told.saysTheSameAs(told)) {
             known.heardNanos = now;
@@ -175,10 +174,9 @@ final class RemoteNodes {
             see(of, id, told, now);
         } else {
             warn(of);
-            return false;
+            return;
         }
         of.heardNanos = now;
-        return true;
     }
 
     /** Logs a warning, once for each service. */
@@ -207,12 +205,7 @@ final class RemoteNodes {
         var payload = TextPayload.read(told.text());
         if (!payload.service().equals(of.name)) {
             throw new Malformed(
-                    "node "
-                            + id
-                            + " of "
-                            + of.name
-                            + " names another service in its"
-                            + " TXT record");
+                    "node " + id + " of " + of.name + " names another service in its TXT record");
         }
         var service = new Publication(id, told.address(), told.port(), payload).service();
         nodeCount += of.nodes.put(id, new FollowedService.Seen(told, service, now)) == null ? 1 : 0;

@@ -3,12 +3,9 @@ package io.doudou.mdns;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-
-import java.util.SplittableRandom;
 
 /** Runs the registry contract within a single program. */
 class MdnsRegistryContractTest extends RegistryContract {
@@ -29,17 +26,6 @@ class MdnsRegistryContractTest extends RegistryContract {
 
     @Override
     protected Registry open() throws Exception {
-        return open(network, Settings.none());
-    }
-
-    /** Opens a registry whose sockets are inside the network namespace. */
-    static MdnsRegistry open(OwnNetwork network, Settings settings) throws Exception {
-        return network.call(
-                () -> {
-                    var registry =
-                            new MdnsRegistry(settings, Ticker.system(), new SplittableRandom(1));
-                    registry.list();
-                    return registry;
-                });
+        return network.registry(Settings.none());
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.mdns;
 
+import static io.doudou.testkit.Eventually.seen;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,14 +42,14 @@ class OddNetworksTest {
                                 socket.bind(new InetSocketAddress(5353));
                                 return socket;
                             });
-            assertThatThrownBy(() -> MdnsRegistryContractTest.open(network, Settings.none()))
+            assertThatThrownBy(() -> network.registry(Settings.none()))
                     .hasRootCauseInstanceOf(java.net.BindException.class)
                     .cause()
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("UDP port 5353")
                     .hasMessageContaining("GDD_REGISTRY");
             holder.close();
-            MdnsRegistryContractTest.open(network, Settings.none()).close();
+            network.registry(Settings.none()).close();
         }
     }
 
@@ -56,7 +58,7 @@ class OddNetworksTest {
         var log = new LogLines(Sockets.class);
         try (log;
                 var network = OwnNetwork.without();
-                var registry = MdnsRegistryContractTest.open(network, Settings.none())) {
+                var registry = network.registry(Settings.none())) {
             registry.register(GREETER);
             assertThat(registry.lookup("greeter")).containsExactly(GREETER);
             assertThat(registry.lookup("other")).isEmpty();
@@ -74,7 +76,7 @@ class OddNetworksTest {
         var settings = Settings.none().with(MdnsOptions.INTERFACES, "eth7");
         try (log;
                 var network = OwnNetwork.open();
-                var registry = MdnsRegistryContractTest.open(network, settings)) {
+                var registry = network.registry(settings)) {
             assertThat(registry.lookup("greeter")).isEmpty();
         }
         assertThat(log.with("WARNING")).hasSize(1);
@@ -83,18 +85,14 @@ class OddNetworksTest {
     @Test
     void aFloodOfCorruptedPacketsIsSurvived() throws Exception {
         try (var network = OwnNetwork.open();
-                var here = MdnsRegistryContractTest.open(network, Settings.none());
-                var there = MdnsRegistryContractTest.open(network, Settings.none())) {
+                var here = network.registry(Settings.none());
+                var there = network.registry(Settings.none())) {
             var service = Service.of("survivor", GREETER.nodes());
             there.register(service);
             network.call(() -> flood(20_000));
             try (var watch = here.watch("survivor")) {
-                var seen = watch.next();
                 // Queries may be lost while the flood fills the buffers.
-                while (seen.isPresent() && seen.get().isEmpty()) {
-                    seen = watch.next();
-                }
-                assertThat(seen).contains(List.of(service));
+                assertThat(seen(watch, found -> !found.isEmpty())).containsExactly(service);
             }
         }
     }
@@ -102,7 +100,7 @@ class OddNetworksTest {
     @Test
     void closingTwiceIsHarmless() throws Exception {
         try (var network = OwnNetwork.open()) {
-            var registry = MdnsRegistryContractTest.open(network, Settings.none());
+            var registry = network.registry(Settings.none());
             var watch = registry.watch("greeter");
             registry.close();
             registry.close();

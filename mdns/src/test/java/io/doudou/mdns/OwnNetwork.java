@@ -1,7 +1,9 @@
 package io.doudou.mdns;
 
+import io.doudou.option.Settings;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.Untested;
+import io.doudou.time.Ticker;
 
 import org.opentest4j.TestAbortedException;
 
@@ -10,6 +12,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -45,6 +48,17 @@ final class OwnNetwork implements AutoCloseable {
         var network = new OwnNetwork();
         network.call(OwnNetwork::unshare);
         return network;
+    }
+
+    /** Opens a registry whose sockets are inside the namespace. */
+    MdnsRegistry registry(Settings settings) throws Exception {
+        return registry(settings, Ticker.system());
+    }
+
+    MdnsRegistry registry(Settings settings, Ticker ticker) throws Exception {
+        var registry = new MdnsRegistry(settings, ticker, new SplittableRandom(1));
+        call(registry::open);
+        return registry;
     }
 
     /** Runs the work inside the namespace, and returns its result. */

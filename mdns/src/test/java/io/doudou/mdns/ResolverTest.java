@@ -331,18 +331,14 @@ class ResolverTest {
     }
 
     private static NodeRecords offer(TextPayload payload) {
-        var address = InetAddress.ofLiteral("10.0.0.5");
-        var publication = new Publication("a", address, 6060, payload);
-        var named = new TextPayload("greeter", "1", List.of(), Map.of());
-        var plain =
-                NodeRecords.node(new Publication("a", address, 6060, named), "micro.", "there.");
+        var plain = Rig.other("greeter", "a", 6060);
         return new NodeRecords(
                 plain.service(),
                 plain.instance(),
                 plain.host(),
-                address,
+                plain.address(),
                 6060,
-                publication.payload().pieces());
+                payload.pieces());
     }
 
     private static List<ResourceRecord> withText(List<ResourceRecord> records, List<String> text) {

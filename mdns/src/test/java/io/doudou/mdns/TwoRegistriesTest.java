@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
 
 /** Two programs on one network find each other. */
 @Timeout(60)
@@ -35,8 +35,8 @@ class TwoRegistriesTest {
     @BeforeEach
     void open() throws Exception {
         network = OwnNetwork.open();
-        here = MdnsRegistryContractTest.open(network, Settings.none());
-        there = MdnsRegistryContractTest.open(network, Settings.none());
+        here = network.registry(Settings.none());
+        there = network.registry(Settings.none());
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ class TwoRegistriesTest {
         there.register(greeter(node("a", "127.0.0.1:6060")));
         var wait = Duration.ofSeconds(10);
         var patient = Settings.none().with(MdnsOptions.WAIT, wait);
-        try (var client = MdnsRegistryContractTest.open(network, patient)) {
+        try (var client = network.registry(patient)) {
             long began = System.nanoTime();
             assertThat(client.lookup("greeter")).hasSize(1);
             assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(wait);
@@ -94,23 +94,16 @@ class TwoRegistriesTest {
         there.register(greeter(node("a", "127.0.0.1:6060")));
         var patient = Settings.none().with(MdnsOptions.WAIT, Duration.ofSeconds(10));
         var isFirstHeard = new CountDownLatch(1);
-        try (var client = MdnsRegistryContractTest.open(network, patient)) {
-            var found =
-                    CompletableFuture.supplyAsync(
-                            () ->
-                                    client.lookup(
-                                            "greeter",
-                                            versions -> {
-                                                isFirstHeard.countDown();
-                                                return versions.stream()
-                                                        .flatMap(each -> each.nodes().stream())
-                                                        .anyMatch(each -> each.id().equals("b"));
-                                            }));
+        try (var client = network.registry(patient)) {
+            Predicate<List<Service>> hasB =
+                    versions -> {
+                        isFirstHeard.countDown();
+                        return ids(versions).contains("b");
+                    };
+            var found = CompletableFuture.supplyAsync(() -> client.lookup("greeter", hasB));
             isFirstHeard.await();
             here.register(greeter(node("b", "127.0.0.1:6061")));
-            assertThat(found.get().stream().flatMap(each -> each.nodes().stream()))
-                    .extracting(Node::id)
-                    .containsExactlyInAnyOrder("a", "b");
+            assertThat(ids(found.get())).containsExactlyInAnyOrder("a", "b");
         }
     }
 
@@ -118,18 +111,11 @@ class TwoRegistriesTest {
     @Test
     void besideAWatchTheFirstResponseIsEnough() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));
-        var registry =
-                new MdnsRegistry(Settings.none(), new ManualTicker(), new SplittableRandom(1));
-        try (var client = network.call(() -> opened(registry));
+        try (var client = network.registry(Settings.none(), new ManualTicker());
                 var watch = client.watch("greeter")) {
             assertThat(watch.next().orElseThrow()).hasSize(1);
             assertThat(client.lookup("greeter")).hasSize(1);
         }
-    }
-
-    private static MdnsRegistry opened(MdnsRegistry registry) {
-        registry.open();
-        return registry;
     }
 
     @Test
@@ -168,7 +154,7 @@ class TwoRegistriesTest {
 
     @Test
     void nodesOfSeveralProgramsAreFoundTogether() throws Exception {
-        try (var third = MdnsRegistryContractTest.open(network, Settings.none())) {
+        try (var third = network.registry(Settings.none())) {
             there.register(greeter(node("a", "127.0.0.1:6060")));
             here.register(greeter(node("b", "127.0.0.1:6061")));
             var nodes = third.lookup("greeter").getFirst().nodes();
@@ -191,6 +177,10 @@ class TwoRegistriesTest {
     void aHostNameIsResolved() {
         there.register(greeter(node("a", "http://localhost:6060")));
         assertThat(here.lookup("greeter")).hasSize(1);
+    }
+
+    private static List<String> ids(List<Service> versions) {
+        return versions.stream().flatMap(each -> each.nodes().stream()).map(Node::id).toList();
     }
 
     private static Service greeter(Node... nodes) {
