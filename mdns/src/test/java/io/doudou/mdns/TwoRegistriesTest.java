@@ -1,5 +1,6 @@
 package io.doudou.mdns;
 
+import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,10 @@ import java.util.function.Predicate;
 @Timeout(60)
 class TwoRegistriesTest {
 
+    /** A look-up still ends soon after the first response, however late that comes. */
+    private static final Settings PATIENT =
+            Settings.none().with(MdnsOptions.WAIT, Duration.ofSeconds(10));
+
     private OwnNetwork network;
     private MdnsRegistry here;
     private MdnsRegistry there;
@@ -35,7 +40,7 @@ class TwoRegistriesTest {
     @BeforeEach
     void open() throws Exception {
         network = OwnNetwork.open();
-        here = network.registry(Settings.none());
+        here = network.registry(PATIENT);
         there = network.registry(Settings.none());
     }
 
@@ -79,22 +84,18 @@ class TwoRegistriesTest {
     @Test
     void theFirstLookUpEndsWhenResponsesHaveComeAndNotAfterTheWholeWait() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));
-        var wait = Duration.ofSeconds(10);
-        var patient = Settings.none().with(MdnsOptions.WAIT, wait);
-        try (var client = network.registry(patient)) {
-            long began = System.nanoTime();
-            assertThat(client.lookup("greeter")).hasSize(1);
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(wait);
-        }
+        long began = System.nanoTime();
+        assertThat(here.lookup("greeter")).hasSize(1);
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .isLessThan(PATIENT.get(MdnsOptions.WAIT));
     }
 
     /** The wanted node is announced only after the first one has responded. */
     @Test
     void aLookUpOfParticularNodesWaitsBeyondTheFirstResponse() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));
-        var patient = Settings.none().with(MdnsOptions.WAIT, Duration.ofSeconds(10));
         var isFirstHeard = new CountDownLatch(1);
-        try (var client = network.registry(patient)) {
+        try (var client = network.registry(PATIENT)) {
             Predicate<List<Service>> hasB =
                     versions -> {
                         isFirstHeard.countDown();
@@ -120,21 +121,21 @@ class TwoRegistriesTest {
 
     @Test
     void aWatchHearsANodeComeAndSayGoodbye() throws Exception {
-        try (var watch = here.watch("greeter")) {
+        try (var watch = there.watch("greeter")) {
             assertThat(watch.next()).contains(List.of());
-            there.register(greeter(node("a", "127.0.0.1:6060")));
+            here.register(greeter(node("a", "127.0.0.1:6060")));
             assertThat(seen(watch, found -> !found.isEmpty())).hasSize(1);
-            there.deregister(greeter(node("a", "127.0.0.1:6060")));
+            here.deregister(greeter(node("a", "127.0.0.1:6060")));
             assertThat(seen(watch, List::isEmpty)).isEmpty();
         }
     }
 
     @Test
     void aNodeThatMovesIsReplacedAndNotDoubled() throws Exception {
-        try (var watch = here.watch("greeter")) {
-            there.register(greeter(node("a", "127.0.0.1:6060")));
+        try (var watch = there.watch("greeter")) {
+            here.register(greeter(node("a", "127.0.0.1:6060")));
             seen(watch, found -> !found.isEmpty());
-            there.register(greeter(node("a", "127.0.0.1:7070")));
+            here.register(greeter(node("a", "127.0.0.1:7070")));
             var moved = seen(watch, found -> found.toString().contains("7070"));
             assertThat(moved).hasSize(1);
             assertThat(moved.getFirst().nodes()).hasSize(1);
@@ -143,22 +144,29 @@ class TwoRegistriesTest {
 
     @Test
     void aRegistryThatClosesSaysGoodbye() throws Exception {
-        there.register(greeter(node("a", "127.0.0.1:6060")));
-        try (var watch = here.watch("greeter")) {
-            assertThat(watch.next().orElseThrow()).hasSize(1);
-            there.close();
+        here.register(greeter(node("a", "127.0.0.1:6060")));
+        try (var watch = there.watch("greeter")) {
+            assertThat(seen(watch, found -> !found.isEmpty())).hasSize(1);
+            here.close();
             assertThat(seen(watch, List::isEmpty)).isEmpty();
         }
-        assertThat(here.list()).isEmpty();
+        assertThat(there.list()).isEmpty();
     }
 
+    /** The clock moves on only after both have responded, so neither can be too late. */
     @Test
     void nodesOfSeveralProgramsAreFoundTogether() throws Exception {
-        try (var third = network.registry(Settings.none())) {
+        var ticker = new ManualTicker();
+        try (var third = network.registry(Settings.none(), ticker)) {
             there.register(greeter(node("a", "127.0.0.1:6060")));
             here.register(greeter(node("b", "127.0.0.1:6061")));
-            var nodes = third.lookup("greeter").getFirst().nodes();
-            assertThat(nodes).extracting(Node::id).containsExactlyInAnyOrder("a", "b");
+
+            var found = CompletableFuture.supplyAsync(() -> third.lookup("greeter"));
+            // The last metric counts the known nodes of other programs.
+            eventually(() -> third.roster().figures().getLast().value() == 2);
+            ticker.advance(Duration.ofMillis(100));
+
+            assertThat(ids(found.get())).containsExactlyInAnyOrder("a", "b");
             assertThat(third.lookup("greeter")).hasSize(1);
         }
     }
