@@ -54,8 +54,9 @@ final class Sockets implements AutoCloseable {
      */
     static Sockets open(String names) {
         var families = new ArrayList<Family>();
+        Selector selector = null;
         try {
-            var selector = Selector.open();
+            selector = Selector.open();
             families.add(Family.ipv4(selector));
             Family.ipv6(selector).ifPresent(families::add);
             var sockets = new Sockets(names, selector, families);
@@ -63,6 +64,9 @@ final class Sockets implements AutoCloseable {
             return sockets;
         } catch (IOException e) {
             families.forEach(Family::close);
+            if (selector != null) {
+                close(selector);
+            }
             throw new Unreachable(
                     "multicast DNS cannot listen on UDP port 5353 (%s): another program uses it exclusively; stop that program, or choose another GDD_REGISTRY"
                             .formatted(e.getMessage()),
@@ -153,6 +157,10 @@ final class Sockets implements AutoCloseable {
     @Override
     public void close() {
         families.forEach(Family::close);
+        close(selector);
+    }
+
+    private static void close(Selector selector) {
         try {
             selector.close();
         } catch (IOException e) {

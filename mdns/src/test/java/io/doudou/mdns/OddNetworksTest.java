@@ -15,10 +15,13 @@ import io.doudou.testkit.LogLines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +35,7 @@ class OddNetworksTest {
             Service.of("greeter", List.of(new Node("a", "127.0.0.1:6060", Map.of())));
 
     @Test
-    void aPortInExclusiveUseIsReported() throws Exception {
+    void aPortInExclusiveUseIsReportedAndLeavesNoOpenFile() throws Exception {
         try (var network = OwnNetwork.open()) {
             var holder =
                     network.call(
@@ -48,6 +51,15 @@ class OddNetworksTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("UDP port 5353")
                     .hasMessageContaining("GDD_REGISTRY");
+
+            var attempts = 50;
+            var before = openFiles();
+            for (int i = 0; i < attempts; i++) {
+                assertThatThrownBy(() -> network.registry(Settings.none()))
+                        .hasCauseInstanceOf(Unreachable.class);
+            }
+            assertThat(openFiles() - before).isLessThan(attempts);
+
             holder.close();
             network.registry(Settings.none()).close();
         }
@@ -107,6 +119,12 @@ class OddNetworksTest {
             watch.close();
             watch.close();
             assertThat(watch.next()).isEmpty();
+        }
+    }
+
+    private static long openFiles() throws IOException {
+        try (var files = Files.list(Path.of("/proc/self/fd"))) {
+            return files.count();
         }
     }
 
