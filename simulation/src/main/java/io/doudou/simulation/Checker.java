@@ -188,13 +188,12 @@ final class Checker {
             require(
                     before.incarnation() <= member.incarnation(),
                     () ->
-                            seen.observer
-                                    + " saw the incarnation of "
-                                    + seen.name
-                                    + " go back from "
-                                    + before.incarnation()
-                                    + " to "
-                                    + member.incarnation());
+                            "%s saw the incarnation of %s go back from %d to %d"
+                                    .formatted(
+                                            seen.observer,
+                                            seen.name,
+                                            before.incarnation(),
+                                            member.incarnation()));
         }
     }
 

@@ -69,7 +69,7 @@ final class Connection {
             retry(nowNanos, now -> request(now, target));
             return;
         }
-        world.streamed(opener, message);
+        world.streamed(message);
         world.at(nowNanos + world.network().delayNanos(), now -> arrive(now, target));
     }
 
@@ -100,7 +100,7 @@ final class Connection {
             retry(nowNanos, now -> answer(now, target, answer));
             return;
         }
-        answer.ifPresent(sent -> world.streamed(target, sent));
+        answer.ifPresent(world::streamed);
         long at = nowNanos + world.network().delayNanos();
         if (answer.isEmpty()) {
             world.at(at, now -> fail(now, StreamFailure.CLOSED));

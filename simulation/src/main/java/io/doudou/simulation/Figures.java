@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Measures a cluster of one size: its idle traffic, and how long it takes until the first member
@@ -90,7 +90,7 @@ final class Figures {
         var crash = repeat(() -> gone(NodeProcess.State.ENDED));
         var vanish = repeat(() -> gone(NodeProcess.State.VANISHED));
         var leave = repeat(this::leave);
-        var join = repeat(this::join);
+        var join = repeat(this::start);
         return new Result(size, calm, crash, vanish, leave, join);
     }
 
@@ -136,12 +136,7 @@ final class Figures {
     }
 
     private boolean isFormed() {
-        for (var process : world.members()) {
-            if (process.membership().stats().alive() != size) {
-                return false;
-            }
-        }
-        return true;
+        return world.members().stream().allMatch(each -> each.membership().stats().alive() == size);
     }
 
     private NodeProcess start() {
@@ -156,33 +151,20 @@ final class Figures {
     }
 
     private NodeProcess gone(NodeProcess.State how) {
-        var process = somebody();
+        var process = world.randomMember();
         process.end(how);
         return process;
     }
 
     private NodeProcess leave() {
-        var process = somebody();
+        var process = world.randomMember();
         process.leave(world.nowNanos());
         world.at(world.nowNanos() + 3 * SECOND, _ -> process.end(NodeProcess.State.ENDED));
         return process;
     }
 
-    private NodeProcess join() {
-        return start();
-    }
-
-    private NodeProcess somebody() {
-        var members = world.members();
-        return members.get(world.random().nextInt(members.size()));
-    }
-
-    /** Something that happens to one node, recognized by the events of the others. */
-    private interface Happening {
-        NodeProcess begin();
-    }
-
-    private Spread repeat(Happening happening) {
+    /** Measures how fast members learn of an event; the supplier causes it and returns its node. */
+    private Spread repeat(Supplier<NodeProcess> happening) {
         var first = new double[repeats];
         var all = new double[repeats];
         var times = new ArrayList<Double>();
@@ -211,7 +193,7 @@ final class Figures {
     }
 
     /** The times after which each member knew. */
-    private List<Double> watch(Happening happening) {
+    private List<Double> watch(Supplier<NodeProcess> happening) {
         var times = new ArrayList<Double>();
         var knowing = new HashSet<NodeProcess>();
         long began = world.nowNanos();
@@ -223,11 +205,11 @@ final class Figures {
                                 times.add((now - began) / (double) SECOND);
                             }
                         });
-        subject[0] = happening.begin();
+        subject[0] = happening.get();
         int wanted = world.members().size() - (subject[0].isMember() ? 1 : 0);
         witnesses += wanted;
         long end = began + WATCH.toNanos();
-        while (count(knowing, subject[0]) < wanted && world.nowNanos() < end) {
+        while (knowing.size() < wanted && world.nowNanos() < end) {
             world.run(Duration.ofMillis(50));
         }
         return times;
@@ -235,10 +217,6 @@ final class Figures {
 
     private boolean missing(List<Double> knowing) {
         return knowing.size() < world.members().size() - 1 || knowing.isEmpty();
-    }
-
-    private static int count(Set<NodeProcess> knowing, NodeProcess subject) {
-        return knowing.size() - (knowing.contains(subject) ? 1 : 0);
     }
 
     private static boolean tells(

@@ -128,14 +128,8 @@ final class NodeProcess {
 
     /** A datagram arrives at the machine. */
     void packet(long now, Address from, byte[] bytes) {
-        switch (state) {
-            case RUNNING -> receive(now, from, bytes);
-            case STANDING_STILL -> {
-                if (waiting.size() < SOCKET_PACKETS_MAX) {
-                    waiting.add(later -> receive(later, from, bytes));
-                }
-            }
-            case ENDED, VANISHED -> {}
+        if (isRunning() || waiting.size() < SOCKET_PACKETS_MAX) {
+            call(now, local -> membership.datagram(local, from, bytes, 0, bytes.length));
         }
     }
 
@@ -185,12 +179,6 @@ final class NodeProcess {
         return name;
     }
 
-    private void receive(long now, Address from, byte[] bytes) {
-        nowNanos = now;
-        membership.datagram(local(now), from, bytes, 0, bytes.length);
-        schedule(now);
-    }
-
     private void run(long now, Agenda.Event inLocalTime) {
         nowNanos = now;
         inLocalTime.happen(local(now));
@@ -210,18 +198,18 @@ final class NodeProcess {
     }
 
     private void wakeUp(long now) {
-        if (now != wakeAtNanos || !isRunning()) {
-            if (now == wakeAtNanos) {
-                wakeAtNanos = Long.MAX_VALUE;
-            }
+        if (now != wakeAtNanos) {
             return;
         }
         wakeAtNanos = Long.MAX_VALUE;
+        if (!isRunning()) {
+            return;
+        }
         if (membership.nextWakeNanos() <= local(now)) {
             run(now, membership::wake);
             world.checker().woke(this, local(now));
         } else {
-            schedule(Math.max(now, now + 1));
+            schedule(now + 1);
         }
     }
 
@@ -235,7 +223,10 @@ final class NodeProcess {
 
         @Override
         public void open(long stream, Address to, StreamMessage message, long deadlineNanos) {
-            world.connect(NodeProcess.this, nowNanos, stream, to, message, virtual(deadlineNanos));
+            var deadline = virtual(deadlineNanos);
+            var connection = new Connection(world, NodeProcess.this, stream, to, message, deadline);
+            // A moment later, because a membership must not be called from within a call.
+            world.at(nowNanos, connection::open);
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,11 +24,11 @@ final class Report {
     /** Larger clusters are not measured with loss: hundreds of suspicions at any time. */
     private static final int LOSSY_MAX = 100;
 
-    private final PrintStream out;
+    private final Formatter out;
     private final Progress progress;
 
     Report(PrintStream out, Progress progress) {
-        this.out = out;
+        this.out = new Formatter(out, Locale.ROOT);
         this.progress = progress;
     }
 
@@ -50,19 +51,15 @@ final class Report {
     }
 
     private void tellTooLarge(int size, long needed) {
-        out.printf(
-                Locale.ROOT,
+        out.format(
                 "%,d nodes need %.1f GB of heap, as each keeps a row of about %d bytes for each"
                         + " other; there are %.1f%n",
-                size,
-                needed / 1e9,
-                ROW_BYTES,
-                Runtime.getRuntime().maxMemory() / 1e9);
+                size, needed / 1e9, ROW_BYTES, Runtime.getRuntime().maxMemory() / 1e9);
     }
 
     int picture(String file) throws IOException {
         Files.writeString(Path.of(file), new Picture(progress).draw());
-        out.println("drawn: " + file);
+        out.format("drawn: %s%n", file);
         return 0;
     }
 
@@ -74,47 +71,33 @@ final class Report {
         progress.tell(size + " nodes, loss " + loss + " ...");
         var result = new Figures(1, Profile.STANDARD, loss, size, repeats(size)).measure();
         progress.tell("");
-        out.printf(Locale.ROOT, "%,d nodes, %.0f %% loss%n", size, 100 * loss);
+        out.format("%,d nodes, %.0f %% loss%n", size, 100 * loss);
         calm(result.calm());
-        out.printf(Locale.ROOT, "  %48s %22s%n", "the first one knows", "all know");
-        out.printf(
-                Locale.ROOT,
-                "  %-24s %11s %11s %11s %11s%n",
-                "after",
-                "median",
-                "p99",
-                "median",
-                "p99");
+        out.format("  %48s %22s%n", "the first one knows", "all know");
+        out.format("  %-24s %11s %11s %11s %11s%n", "after", "median", "p99", "median", "p99");
         spread("a crash of the process", result.crash());
         spread("the loss of the machine", result.vanish());
         spread("a leave", result.leave());
         spread("a join", result.join());
         predictions(new Predictions(Profile.STANDARD, size));
-        out.println();
+        out.format("%n");
     }
 
     private void calm(Figures.Calm calm) {
-        out.printf(Locale.ROOT, "  converged %.2f s after the last start%n", calm.formedSeconds());
-        out.printf(
-                Locale.ROOT,
+        out.format("  converged %.2f s after the last start%n", calm.formedSeconds());
+        out.format(
                 "  ten virtual minutes took %.1f s, and %.1f s of CPU%n",
-                calm.wallSeconds(),
-                calm.cpuSeconds());
-        out.printf(
-                Locale.ROOT,
+                calm.wallSeconds(), calm.cpuSeconds());
+        out.format(
                 "  in them %d false suspicions, %d false deaths%n",
-                calm.falseSuspicions(),
-                calm.falseDeaths());
-        out.printf(
-                Locale.ROOT,
+                calm.falseSuspicions(), calm.falseDeaths());
+        out.format(
                 "  at rest %.0f bytes of datagrams and %.0f of connections per node and second%n",
-                calm.packetBytes(),
-                calm.streamBytes());
+                calm.packetBytes(), calm.streamBytes());
     }
 
     private void spread(String what, Figures.Spread spread) {
-        out.printf(
-                Locale.ROOT,
+        out.format(
                 "  %-24s %9.2f s %9.2f s %9.2f s %9.2f s%n",
                 what,
                 Figures.Spread.quantile(spread.first(), 0.5),
@@ -124,18 +107,14 @@ final class Report {
     }
 
     private void predictions(Predictions predictions) {
-        out.printf(Locale.ROOT, "  the papers%n");
-        out.printf(
-                Locale.ROOT,
+        out.format("  the papers%n");
+        out.format(
                 "    first failed probe (SWIM 3.1)        %.2f s on average%n",
                 predictions.detectionSeconds());
-        out.printf(
-                Locale.ROOT,
+        out.format(
                 "    suspicion          (Lifeguard 4.2)   %.2f to %.2f s%n",
-                predictions.suspicionMinSeconds(),
-                predictions.suspicionMaxSeconds());
-        out.printf(
-                Locale.ROOT,
+                predictions.suspicionMinSeconds(), predictions.suspicionMaxSeconds());
+        out.format(
                 "    dissemination      (SWIM 4.1)        %.2f s%n",
                 predictions.disseminationSeconds());
     }

@@ -108,8 +108,7 @@ final class Scenario {
 
     private void newcomer(long nowNanos) {
         var name = "node-" + nodes++;
-        var seeds = world.members();
-        var seed = seeds.isEmpty() ? first : seeds.get(random.nextInt(seeds.size()));
+        var seed = world.members().isEmpty() ? first : world.randomMember();
         begin(nowNanos, world.start(name), seed.address());
     }
 
@@ -139,15 +138,12 @@ final class Scenario {
 
     /** A process ends; perhaps the node comes back, at the old or at a new address. */
     private void lose(NodeProcess.State how, boolean comesBack) {
-        var process = somebody();
+        var process = world.randomMember();
         if (world.members().size() <= 2) {
             return;
         }
-        tell(
-                process
-                        + (how == NodeProcess.State.ENDED
-                                ? " crashes"
-                                : " vanishes with its machine"));
+        var what = how == NodeProcess.State.ENDED ? " crashes" : " vanishes with its machine";
+        tell(process + what);
         process.end(how);
         if (comesBack) {
             boolean moves = hasNameServer && random.nextBoolean();
@@ -158,15 +154,14 @@ final class Scenario {
     }
 
     private void comeBack(long nowNanos, String name, Address address) {
-        var others = world.members();
-        if (!others.isEmpty()) {
-            var seed = others.get(random.nextInt(others.size()));
+        if (!world.members().isEmpty()) {
+            var seed = world.randomMember();
             begin(nowNanos, world.start(name, address), seed.address());
         }
     }
 
     private void standStill(long nowNanos) {
-        var process = somebody();
+        var process = world.randomMember();
         if (world.members().size() <= 2) {
             return;
         }
@@ -200,8 +195,8 @@ final class Scenario {
     }
 
     private void cut(long nowNanos) {
-        var from = somebody();
-        var to = somebody();
+        var from = world.randomMember();
+        var to = world.randomMember();
         tell("nothing gets from " + from + " to " + to);
         world.network().cut(from, to);
         from.disturbedNanos = Long.MAX_VALUE / 2;
@@ -230,7 +225,7 @@ final class Scenario {
     }
 
     private void leave(long nowNanos) {
-        var process = somebody();
+        var process = world.randomMember();
         if (world.members().size() <= 2) {
             return;
         }
@@ -251,7 +246,7 @@ final class Scenario {
     }
 
     private void change(long nowNanos) {
-        var process = somebody();
+        var process = world.randomMember();
         tell(process + " changes its metadata");
         process.updateMeta(nowNanos, Bytes.of("m".repeat(random.nextInt(400))));
         if (hasNameServer) {
@@ -377,11 +372,6 @@ final class Scenario {
                 world.checker().look(world.nowNanos());
             }
         }
-    }
-
-    private NodeProcess somebody() {
-        var members = world.members();
-        return members.get(random.nextInt(members.size()));
     }
 
     private void disturbAll(long nanos) {

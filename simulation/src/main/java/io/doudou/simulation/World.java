@@ -110,6 +110,11 @@ final class World {
         return processes.stream().filter(NodeProcess::isMember).toList();
     }
 
+    NodeProcess randomMember() {
+        var members = members();
+        return members.get(random.nextInt(members.size()));
+    }
+
     /** Starts a node on a machine of its own. */
     NodeProcess start(String name) {
         return start(name, newAddress());
@@ -175,21 +180,8 @@ final class World {
         at(sentNanos + network.delayNanos(), now -> target.packet(now, from.address(), packet));
     }
 
-    void connect(
-            NodeProcess from,
-            long openedNanos,
-            long stream,
-            Address to,
-            StreamMessage message,
-            long deadlineNanos) {
-        // A moment later, because a membership must not be called from within a call.
-        at(
-                openedNanos,
-                now -> new Connection(this, from, stream, to, message, deadlineNanos).open(now));
-    }
-
     /** Counts the bytes of one side of a connection. */
-    void streamed(NodeProcess from, StreamMessage message) {
+    void streamed(StreamMessage message) {
         if (message instanceof PushPull(var _, var nodes, var _) && !isSmall()) {
             streamBytes += (long) nodes.size() * lineBytes(nodes.getFirst());
         } else {
