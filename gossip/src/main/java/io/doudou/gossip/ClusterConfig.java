@@ -69,16 +69,13 @@ final class ClusterConfig {
                             + "\", which does not resolve, and members of dialect memberlist need"
                             + " an IP address: set one, or set GDD_MEM_DIALECT=go-doudou");
         }
-        address.filter(one -> !networks.allow(one))
-                .ifPresent(
-                        one -> {
-                            throw new IllegalArgumentException(
-                                    "the own address "
-                                            + OwnAddress.text(one)
-                                            + " is in none of the networks of"
-                                            + " GDD_MEM_CIDRS_ALLOWED: add its network, or choose"
-                                            + " another GDD_MEM_HOST");
-                        });
+        if (address.isPresent() && !networks.allow(address.get())) {
+            throw new IllegalArgumentException(
+                    "the own address "
+                            + OwnAddress.text(address.get())
+                            + " is in none of the networks of GDD_MEM_CIDRS_ALLOWED: add its"
+                            + " network, or choose another GDD_MEM_HOST");
+        }
     }
 
     private void requireSecrecy() {

@@ -10,7 +10,6 @@ import io.doudou.gossip.MembershipStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** The metrics of a member, with the names that dashboards use. */
 final class ClusterFigures {
@@ -24,17 +23,14 @@ final class ClusterFigures {
         addMembers(figures, stats.membership());
         addHealth(figures, stats.membership());
         addTraffic(figures, stats.membership());
-        addReasons(
-                figures,
+        var dropped =
                 counter(
                         "doudou_gossip_dropped_total",
                         "Dropped messages and connections, by reason.",
-                        0),
-                stats.drops());
-        addReasons(
-                figures,
-                counter("doudou_gossip_refused_total", "Unreadable messages, by reason.", 0),
-                stats.refusals());
+                        0);
+        stats.drops().forEach((why, count) -> figures.add(labelled(dropped, why, count)));
+        var refused = counter("doudou_gossip_refused_total", "Unreadable messages, by reason.", 0);
+        stats.refusals().forEach((why, count) -> figures.add(labelled(refused, why, count)));
         return figures;
     }
 
@@ -94,14 +90,7 @@ final class ClusterFigures {
         figures.add(exchanges.labelled("result", "failed", (double) stats.exchangesFailed()));
     }
 
-    private static void addReasons(
-            List<Figure> figures, Figure name, Map<? extends Enum<?>, Long> counts) {
-        counts.forEach(
-                (why, count) ->
-                        figures.add(
-                                name.labelled(
-                                        "reason",
-                                        why.name().toLowerCase(Locale.ROOT),
-                                        (double) count)));
+    private static Figure labelled(Figure metric, Enum<?> reason, long count) {
+        return metric.labelled("reason", reason.name().toLowerCase(Locale.ROOT), (double) count);
     }
 }

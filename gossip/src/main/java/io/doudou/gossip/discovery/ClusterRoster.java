@@ -32,17 +32,8 @@ final class ClusterRoster implements Roster {
     private Sighting sighting(Member member) {
         var host = member.address().host().toString();
         var seen = MemberSighting.of(member.name(), host, member.status(), member.meta());
-        return addresses
-                .apply(member.name())
-                .map(
-                        address ->
-                                new Sighting(
-                                        seen.service(),
-                                        seen.node(),
-                                        address,
-                                        seen.status(),
-                                        seen.details()))
-                .orElse(seen);
+        var address = addresses.apply(member.name()).orElse(seen.address());
+        return new Sighting(seen.service(), seen.node(), address, seen.status(), seen.details());
     }
 
     @Override

@@ -304,15 +304,12 @@ public final class GossipRegistry implements Registry {
             services.address(here.cluster().self().name())
                     .ifPresent(address -> ReachTrial.told(message, address));
         } else if (answers.take()) {
-            services.address(message.asker())
-                    .ifPresent(
-                            address ->
-                                    Thread.startVirtualThread(
-                                            () ->
-                                                    ReachTrial.answer(
-                                                            here.cluster(),
-                                                            message.asker(),
-                                                            address)));
+            var asker = message.asker();
+            var address = services.address(asker);
+            if (address.isPresent()) {
+                Thread.startVirtualThread(
+                        () -> ReachTrial.answer(here.cluster(), asker, address.get()));
+            }
         }
     }
 

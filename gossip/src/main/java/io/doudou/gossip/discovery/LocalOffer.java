@@ -100,32 +100,18 @@ final class LocalOffer {
 
     /** Fills go-doudou's eight keys from the first service that has a base URL. */
     private NodeMeta named(List<Service> services) {
-        return services.stream()
-                .filter(LocalOffer::hasBaseUrl)
-                .findFirst()
-                .map(this::named)
-                .orElseGet(
-                        () ->
-                                new NodeMeta(
-                                        "",
-                                        "",
-                                        0,
-                                        meta.registeredAt(),
-                                        meta.build(),
-                                        meta.weight(),
-                                        Offer.NONE));
+        var first = services.stream().filter(LocalOffer::hasBaseUrl).findFirst();
+        if (first.isEmpty()) {
+            return named("", "", 0);
+        }
+        var home = URI.create(address(first.get()));
+        var path = home.getRawPath() == null ? "" : home.getRawPath();
+        return named(first.get().name(), path, Math.max(0, home.getPort()));
     }
 
-    private NodeMeta named(Service first) {
-        var home = URI.create(address(first));
+    private NodeMeta named(String service, String path, int port) {
         return new NodeMeta(
-                first.name(),
-                home.getRawPath() == null ? "" : home.getRawPath(),
-                Math.max(0, home.getPort()),
-                meta.registeredAt(),
-                meta.build(),
-                meta.weight(),
-                Offer.NONE);
+                service, path, port, meta.registeredAt(), meta.build(), meta.weight(), Offer.NONE);
     }
 
     private static String address(Service service) {
