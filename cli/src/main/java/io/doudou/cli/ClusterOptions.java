@@ -89,7 +89,7 @@ final class ClusterOptions {
 
     private Duration timeout() {
         if (!(timeoutSeconds >= 0.001 && timeoutSeconds <= 3600)) {
-            throw misused("--timeout is 0.001 to 3600 seconds, not " + timeoutSeconds);
+            throw Failure.misused("--timeout is 0.001 to 3600 seconds, not " + timeoutSeconds);
         }
         return Duration.ofNanos((long) (timeoutSeconds * 1e9));
     }
@@ -100,18 +100,14 @@ final class ClusterOptions {
                 return dialect;
             }
         }
-        throw misused("--dialect is memberlist or go-doudou, not '" + word + "'");
+        throw Failure.misused("--dialect is memberlist or go-doudou, not '" + word + "'");
     }
 
     private static KeyRing ring(String list) {
         try {
             return Keys.ring(list);
         } catch (IllegalArgumentException noKey) {
-            throw misused("--key is 16, 24 or 32 bytes in Base64 or hexadecimal");
+            throw Failure.misused("--key is 16, 24 or 32 bytes in Base64 or hexadecimal");
         }
-    }
-
-    private static Failure misused(String sentence) {
-        return new Failure(Failure.MISUSED, sentence, List.of());
     }
 }

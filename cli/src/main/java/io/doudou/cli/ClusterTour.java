@@ -1,14 +1,11 @@
 package io.doudou.cli;
 
-import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +31,7 @@ final class ClusterTour implements AutoCloseable {
     private final Shell shell;
     private final Path root;
     private final Names names;
-    private final int seed = freePort();
+    private final int seed = Tour.freePort(0);
     private final List<RunningService> nodes = new ArrayList<>();
 
     ClusterTour(Tour tour, Terminal terminal, Shell shell, Path root, Names names) {
@@ -45,19 +42,11 @@ final class ClusterTour implements AutoCloseable {
         this.names = names;
     }
 
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new Failure("there is no free port on this machine");
-        }
-    }
-
     void startNodes(String java, String jar) throws InterruptedException {
         tour.heading("The same jar as three nodes of a cluster, with no registry server");
         for (int number = 1; number <= NODES; number++) {
             var log = root.resolve("node" + number + ".log");
-            int port = freePort();
+            int port = Tour.freePort(0);
             var program = Program.in(root, java, "-jar", jar).with(settings(number, port));
             terminal.line(tour.prompt(program.text() + " > " + log.getFileName()));
             nodes.add(

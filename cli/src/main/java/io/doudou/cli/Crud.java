@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.code.MainText;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
@@ -78,18 +79,13 @@ final class Crud implements Callable<Integer> {
         // The record was written a moment ago.
         return options.read(
                 context,
-                (project, _, tables) ->
-                        write(
-                                project,
-                                record(tables)
-                                        .orElseThrow(
-                                                () ->
-                                                        new Failure(
-                                                                "there is no table "
-                                                                        + table
-                                                                        + " in "
-                                                                        + tables.address())),
-                                tables));
+                (project, _, tables) -> {
+                    var missing = "there is no table " + table + " in " + tables.address();
+                    return write(
+                            project,
+                            record(tables).orElseThrow(() -> new Failure(missing)),
+                            tables);
+                });
     }
 
     private Optional<Known> recordOrReverse(
@@ -173,8 +169,7 @@ final class Crud implements Callable<Integer> {
                 terminal.line(terminal.dim("  kept  " + project.shown(file) + " (exists already)"));
                 return;
             }
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text);
+            FileTree.write(file, text);
             terminal.line(terminal.green("  new   ") + project.shown(file));
         } catch (IOException broken) {
             throw new Failure("cannot write " + file + ": " + broken.getMessage(), broken);

@@ -100,10 +100,8 @@ final class DdlOptions {
 
     private String environmentName() {
         if (!env.startsWith(".env.") || env.length() == ".env.".length()) {
-            throw new Failure(
-                    Failure.MISUSED,
-                    "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test",
-                    List.of());
+            throw Failure.misused(
+                    "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test");
         }
         return env.substring(".env.".length());
     }
@@ -114,10 +112,8 @@ final class DdlOptions {
         for (var rename : renames) {
             var parts = rename.split(":", 2);
             if (parts.length < 2 || parts[0].isBlank() || parts[1].isBlank()) {
-                throw new Failure(
-                        Failure.MISUSED,
-                        "--rename is '" + rename + "', but must be OLD:NEW, as in book.name:title",
-                        List.of());
+                throw Failure.misused(
+                        "--rename is '" + rename + "', but must be OLD:NEW, as in book.name:title");
             }
             names.put(parts[0].strip(), parts[1].strip());
         }

@@ -172,8 +172,7 @@ public final class Doudou implements Runnable {
                         yield failure.status();
                     }
                     case MissingProgram missing -> {
-                        terminal.failure(
-                                "there is no program `" + missing.name() + "` on the PATH");
+                        terminal.failure(String.valueOf(missing.getMessage()));
                         yield Failure.TOOL_MISSING;
                     }
                     default -> unexpected(accident);

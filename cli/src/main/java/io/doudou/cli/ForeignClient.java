@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -127,11 +126,10 @@ final class ForeignClient implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var project = Project.around(context.folder());
-        var module = module(project);
+        var module = project.mainModule();
         var home = packageName.isEmpty() ? below(module) : packageName;
         if (!SourceVersion.isName(home)) {
-            throw new Failure(
-                    Failure.MISUSED, "'" + home + "' is not a valid package name", List.of());
+            throw Failure.misused("'" + home + "' is not a valid package name");
         }
         if (document.isEmpty()) {
             document = usualDocument(project).toString();
@@ -279,14 +277,6 @@ final class ForeignClient implements Callable<Integer> {
         return texts;
     }
 
-    /** The module with the main class, which makes the calls; otherwise the only module. */
-    private static Module module(Project project) {
-        return project.modules().stream()
-                .filter(each -> each.mainClass().isPresent())
-                .findFirst()
-                .orElse(project.modules().getFirst());
-    }
-
     private static String below(Module module) {
         var main = module.mainClass().orElse("");
         return main.substring(0, main.lastIndexOf('.') + 1) + "client";
@@ -344,14 +334,7 @@ final class ForeignClient implements Callable<Integer> {
     }
 
     private void write(Project project, Path file, String text) throws IOException {
-        var content = text.getBytes(StandardCharsets.UTF_8);
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
-            terminal.line(terminal.dim("  kept  " + project.shown(file) + " (up to date)"));
-            return;
-        }
-        Files.createDirectories(file.getParent());
-        Files.write(file, content);
-        terminal.line(terminal.green("  wrote ") + project.shown(file));
+        ProjectCode.write(project, terminal, file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String address(DocumentSources sources) {

@@ -6,6 +6,7 @@ import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.code.ServiceCode.Plan;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.ExampleLogins;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
@@ -86,7 +87,7 @@ final class Http implements Callable<Integer> {
                 sources.addAll(begun);
                 result = read(javac, sources, code);
             }
-            write(code, result);
+            write(project, result);
             sayHowToServe(begun);
         }
         return 0;
@@ -140,11 +141,10 @@ final class Http implements Callable<Integer> {
         return SourceText.of(file, text.append(type).append(" {\n}\n").toString());
     }
 
-    private void write(ProjectCode code, Result result) throws IOException {
+    private void write(Project project, Result result) throws IOException {
         var plan = result.plan();
-        var project = code.project();
         for (var addition : plan.additions()) {
-            write(addition);
+            FileTree.write(addition.file(), addition.content());
             terminal.line(terminal.green("  added ") + shown(project, addition));
         }
         if (plan.additions().isEmpty()) {
@@ -154,17 +154,12 @@ final class Http implements Callable<Integer> {
             NewProject.create(project.root(), test, terminal);
         }
         for (var document : documents(project, result).entrySet()) {
-            code.write(document.getKey(), document.getValue());
+            ProjectCode.write(project, terminal, document.getKey(), document.getValue());
         }
         for (var notice : plan.notices()) {
             var place = project.shown(notice.file()) + ":" + notice.line();
             terminal.warning(place + ": " + notice.sentence());
         }
-    }
-
-    private static void write(Addition addition) throws IOException {
-        Files.createDirectories(addition.file().getParent());
-        Files.writeString(addition.file(), addition.content());
     }
 
     private static String shown(Project project, Addition addition) {

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -132,10 +131,7 @@ final class Init implements Callable<Integer> {
 
     private void checkAlone() {
         if (database || type.isPresent()) {
-            throw new Failure(
-                    Failure.MISUSED,
-                    "--db and --type are not for a project --from a file",
-                    List.of());
+            throw Failure.misused("--db and --type are not for a project --from a file");
         }
     }
 

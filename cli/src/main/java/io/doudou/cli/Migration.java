@@ -1,9 +1,9 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.data.schema.Change;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,30 +63,19 @@ final class Migration implements Callable<Integer> {
             return 0;
         }
         var project = Project.ofOneService(context.folder());
-        var folder = program(project).resources().resolve("db/migration");
+        var folder = project.mainModule().resources().resolve("db/migration");
         Files.createDirectories(folder);
         var file = folder.resolve("V%d__%s.sql".formatted(nextVersion(folder), words()));
         Files.writeString(
                 file,
-                plan.changes().stream()
-                        .map(
-                                change ->
-                                        "-- %s\n%s"
-                                                .formatted(
-                                                        change.words(),
-                                                        change.sql().stream()
-                                                                .map(sql -> sql + ";\n")
-                                                                .collect(Collectors.joining())))
-                        .collect(Collectors.joining("\n")));
+                plan.changes().stream().map(Migration::sql).collect(Collectors.joining("\n")));
         terminal.line(terminal.green("  wrote ") + project.shown(file));
         return 0;
     }
 
-    private static Module program(Project project) {
-        return project.modules().stream()
-                .filter(module -> module.mainClass().isPresent())
-                .findFirst()
-                .orElse(project.modules().getFirst());
+    private static String sql(Change change) {
+        var statements = change.sql().stream().map(sql -> sql + ";\n");
+        return "-- " + change.words() + "\n" + statements.collect(Collectors.joining());
     }
 
     /** Versions may have any length: many projects use timestamps. */
@@ -104,7 +93,7 @@ final class Migration implements Callable<Integer> {
         var words = name.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", "_");
         if (words.replace("_", "").isEmpty()) {
             throw new Failure(
-                    "'" + name + "' is not a usable name: describe what the migration" + " does");
+                    "'" + name + "' is not a usable name: describe what the migration does");
         }
         return words;
     }

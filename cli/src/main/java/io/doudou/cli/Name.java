@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.code.JsonNames;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
+import io.doudou.cli.project.Message;
 import io.doudou.cli.project.SourceText;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.generator.read.Cases;
@@ -13,7 +14,6 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
@@ -87,10 +87,8 @@ final class Name implements Callable<Integer> {
             case "lowerCamel" -> Cases::toLowerCamel;
             case "snake" -> Cases::toSnake;
             default ->
-                    throw new Failure(
-                            Failure.MISUSED,
-                            "--strategy is '" + strategy + "', but must be lowerCamel or snake",
-                            List.of());
+                    throw Failure.misused(
+                            "--strategy is '" + strategy + "', but must be lowerCamel or snake");
         };
     }
 
@@ -102,17 +100,14 @@ final class Name implements Callable<Integer> {
                         if (!compilation.succeeded()) {
                             throw new Failure(
                                     path + " has syntax errors and was not changed",
-                                    compilation.errors().stream()
-                                            .map(
-                                                    error ->
-                                                            "line "
-                                                                    + error.line()
-                                                                    + ": "
-                                                                    + error.text())
-                                            .toList());
+                                    compilation.errors().stream().map(Name::shown).toList());
                         }
                         return JsonNames.set(analysis, text, names);
                     });
         }
+    }
+
+    private static String shown(Message error) {
+        return "line " + error.line() + ": " + error.text();
     }
 }

@@ -4,9 +4,14 @@ import io.doudou.cli.pack.AotCache;
 import io.doudou.cli.pack.JavaRuntime;
 import io.doudou.cli.pack.PackedService;
 import io.doudou.cli.pack.Packing;
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
 
 import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Path;
 
 /** The command-line options shared by all commands that package a service. */
 final class PackOptions {
@@ -31,14 +36,23 @@ final class PackOptions {
         if (runtime) {
             new JavaRuntime(context.shell(), context.terminal()).update(packed, notes);
         } else {
-            JavaRuntime.remove(packed);
+            remove(packed.runtime());
         }
         if (hasCache) {
             new AotCache(context.shell(), context.terminal(), context.environment())
                     .update(packed, notes);
         } else {
-            AotCache.remove(packed);
+            remove(packed.cache());
         }
         return packed;
+    }
+
+    /** Removes the output of an earlier run with other options. */
+    private static void remove(Path folder) {
+        try {
+            FileTree.delete(folder);
+        } catch (IOException broken) {
+            throw new Failure("cannot remove " + folder + ": " + broken, broken);
+        }
     }
 }

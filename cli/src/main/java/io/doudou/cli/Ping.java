@@ -11,7 +11,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -60,8 +59,7 @@ final class Ping implements Callable<Integer> {
     @Override
     public Integer call() {
         if (count < 1 || count > COUNT_MAX) {
-            throw new Failure(
-                    Failure.MISUSED, "--count is 1 to " + COUNT_MAX + ", not " + count, List.of());
+            throw Failure.misused("--count is 1 to " + COUNT_MAX + ", not " + count);
         }
         var client = options.client(context);
         // Reading the list first distinguishes a wrong key or label from an absent member.

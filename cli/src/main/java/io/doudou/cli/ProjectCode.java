@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.code.ServiceCode.Plan;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Maven;
@@ -12,9 +13,7 @@ import io.doudou.cli.project.SourceText;
 import io.doudou.cli.shell.Terminal;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -32,29 +31,14 @@ final class ProjectCode {
     ProjectCode(CommandContext context, Project project) {
         this.terminal = context.terminal();
         this.project = project;
-        this.classPath = classPath(new Maven(context.shell()));
-    }
-
-    Project project() {
-        return project;
-    }
-
-    private List<Path> classPath(Maven maven) {
-        if (Maven.librariesAreKnown(project)) {
-            return jars(maven);
-        }
-        try (var step = terminal.step("Asking Maven for the libraries")) {
-            var jars = jars(maven);
-            step.done();
-            return jars;
-        }
+        this.classPath = jars(new Maven(context.shell()));
     }
 
     /**
      * The libraries of all modules, without the project's own modules, which are read as sources.
      */
     private List<Path> jars(Maven maven) {
-        return maven.libraries(project).values().stream()
+        return maven.libraries(project, terminal).values().stream()
                 .flatMap(libraries -> libraries.toCompile().stream())
                 .filter(path -> !path.startsWith(project.root()))
                 .distinct()
@@ -74,7 +58,7 @@ final class ProjectCode {
     <T> T analyze(
             Javac javac, List<SourceText> sources, BiFunction<Analysis, Compilation, T> reading) {
         var resources = project.modules().stream().map(Module::resources).toList();
-        return javac.analyze(sources, classPath, resources, List.of(), reading);
+        return javac.analyze(sources, classPath, resources, reading);
     }
 
     /** Throws a {@link Failure} unless the project has service interfaces without errors. */
@@ -94,12 +78,12 @@ final class ProjectCode {
     }
 
     /** Writes a file unless it has this content already, and prints which. */
-    void write(Path file, byte[] content) throws IOException {
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+    static void write(Project project, Terminal terminal, Path file, byte[] content)
+            throws IOException {
+        if (FileTree.hasContent(file, content)) {
             terminal.line(terminal.dim("  kept  " + project.shown(file) + " (up to date)"));
         } else {
-            Files.createDirectories(file.getParent());
-            Files.write(file, content);
+            FileTree.write(file, content);
             terminal.line(terminal.green("  wrote ") + project.shown(file));
         }
     }

@@ -69,7 +69,7 @@ final class Proto implements Callable<Integer> {
                             });
             for (var file : files.entrySet()) {
                 var content = file.getValue().getBytes(StandardCharsets.UTF_8);
-                code.write(file.getKey(), content);
+                ProjectCode.write(project, context.terminal(), file.getKey(), content);
             }
         }
         return 0;

@@ -123,11 +123,9 @@ final class Push implements Callable<Integer> {
         }
         if (!System.getProperty("os.name").equals("Linux")
                 || !(platforms.isEmpty() || platforms.equals(List.of(own)))) {
-            throw new Failure(
-                    Failure.MISUSED,
+            throw Failure.misused(
                     "--runtime takes the JDK of this machine, so the image fits no other platform;"
-                            + " leave it out to use the Java of the base image",
-                    List.of());
+                            + " leave it out to use the Java of the base image");
         }
         return List.of(own);
     }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import io.doudou.cli.code.RecordCode;
 import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
@@ -140,14 +141,7 @@ final class Reverse {
                         module ->
                                 Files.isDirectory(module.sources().resolve(home.replace('.', '/'))))
                 .findFirst()
-                .orElseGet(this::program);
-    }
-
-    private Module program() {
-        return project.modules().stream()
-                .filter(module -> module.mainClass().isPresent())
-                .findFirst()
-                .orElse(project.modules().getFirst());
+                .orElseGet(project::mainModule);
     }
 
     /** The package for new records: a qualified one, else that of other records, else a new one. */
@@ -155,7 +149,7 @@ final class Reverse {
         if (folder.contains(".")) {
             return folder;
         }
-        var main = program().mainClass().orElse("");
+        var main = project.mainModule().mainClass().orElse("");
         var base = main.substring(0, Math.max(0, main.lastIndexOf('.')));
         return tables.records().stream()
                 .map(RecordDescription::record)
@@ -180,8 +174,7 @@ final class Reverse {
             refuseKeyless(table.name());
             return;
         }
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, new RecordText(table, names).file(home, name));
+        FileTree.write(file, new RecordText(table, names).file(home, name));
         terminal.line(terminal.green("  wrote ") + project.shown(file));
     }
 
@@ -201,16 +194,10 @@ final class Reverse {
             Map<String, String> names,
             Analysis analysis)
             throws IOException {
+        var known = record.columns().stream().map(Column::name).toList();
         var missing =
                 table.columns().stream()
-                        .filter(
-                                column ->
-                                        record.columns().stream()
-                                                .noneMatch(
-                                                        each ->
-                                                                each.name()
-                                                                        .equalsIgnoreCase(
-                                                                                column.name())))
+                        .filter(column -> known.stream().noneMatch(column.name()::equalsIgnoreCase))
                         .toList();
         if (missing.isEmpty()) {
             terminal.line(terminal.dim("  kept  " + record.record() + " (has all columns)"));

@@ -56,14 +56,9 @@ final class ServiceBuild {
             return;
         }
         try (var javac = new Javac()) {
-            var outcome = new Build(project, libraries, javac).update();
-            outcome.messages().stream()
-                    .filter(it -> !it.error())
-                    .forEach(it -> terminal.warning(it.shown(project)));
-            if (!outcome.succeeded()) {
-                var errors = outcome.messages().stream().filter(it -> it.error());
-                throw new Failure(
-                        "it does not compile", errors.map(it -> it.shown(project)).toList());
+            var errors = new Build(project, libraries, javac).update().report(project, terminal);
+            if (!errors.isEmpty()) {
+                throw new Failure("it does not compile", errors);
             }
         }
     }

@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -59,18 +58,13 @@ final class Shutdown implements Callable<Integer> {
     }
 
     private static boolean isConfirmed() {
-        var console =
-                Optional.ofNullable(System.console())
-                        .filter(it -> it.isTerminal())
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                Failure.MISUSED,
-                                                "there is no terminal to ask for confirmation;"
-                                                        + " add --yes to"
-                                                        + " remove all of this",
-                                                List.of()));
-        var answer = console.readLine("Remove all of this? [y/N] ");
+        var console = Optional.ofNullable(System.console()).filter(it -> it.isTerminal());
+        if (console.isEmpty()) {
+            throw Failure.misused(
+                    "there is no terminal to ask for confirmation; add --yes to remove all of"
+                            + " this");
+        }
+        var answer = console.get().readLine("Remove all of this? [y/N] ");
         return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     }
 }

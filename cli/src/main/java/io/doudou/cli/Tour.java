@@ -32,7 +32,7 @@ final class Tour {
     private final Names names;
     private final String doudou;
     private final String java;
-    private final int port = freePort();
+    private final int port = freePort(USUAL_PORT);
     private final String address = "http://localhost:" + port;
     private int steps;
 
@@ -61,9 +61,9 @@ final class Tour {
         }
     }
 
-    /** Port 6060, or any free one if that is in use. */
-    private static int freePort() {
-        for (var wanted : List.of(USUAL_PORT, 0)) {
+    /** The preferred port, or any free one if that is in use or 0. */
+    static int freePort(int preferred) {
+        for (var wanted : List.of(preferred, 0)) {
             try (var socket = new ServerSocket()) {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted));
                 return socket.getLocalPort();

@@ -15,7 +15,6 @@ import picocli.CommandLine.Mixin;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -91,7 +90,7 @@ final class Watch implements Callable<Integer> {
         return Stream.of(Stream.of(known.seenBy()), client.seeds().stream(), others)
                 .flatMap(all -> all)
                 .distinct()
-                .collect(ArrayList::new, List::add, List::addAll);
+                .toList();
     }
 
     private void say(List<String> lines) {

@@ -48,10 +48,8 @@ public record Seed(String host, int port) {
         if (text.indexOf(':') != text.lastIndexOf(':') && text.matches("[0-9a-fA-F:.]+")) {
             return new Seed(text, PORT);
         }
-        throw new Failure(
-                Failure.MISUSED,
-                "'" + Printable.of(text) + "' is not HOST:PORT, such as localhost:" + PORT,
-                List.of());
+        throw Failure.misused(
+                "'" + Printable.of(text) + "' is not HOST:PORT, such as localhost:" + PORT);
     }
 
     @Override

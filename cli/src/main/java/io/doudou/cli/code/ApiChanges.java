@@ -127,8 +127,7 @@ public final class ApiChanges {
     private record Member(String name, String type, boolean isNullable, List<Member> parameters) {}
 
     private static Map<String, Type> types(Map<String, String> sources) throws IOException {
-        var units =
-                sources.entrySet().stream().map(each -> new Source(each.getKey(), each)).toList();
+        var units = sources.entrySet().stream().map(ApiChanges::source).toList();
         var types = new TreeMap<String, Type>();
         if (units.isEmpty()) {
             return types;
@@ -145,6 +144,11 @@ public final class ApiChanges {
             }
         }
         return types;
+    }
+
+    private static JavaFileObject source(Map.Entry<String, String> file) {
+        return SimpleJavaFileObject.forSource(
+                URI.create("string:///" + file.getKey()), file.getValue());
     }
 
     private static void add(String outer, ClassTree tree, Map<String, Type> types) {
@@ -185,11 +189,11 @@ public final class ApiChanges {
     private static Member member(String name, String all, String type, List<Member> parameters) {
         var plain = type.replaceAll("@Nullable\\s*(\\(\\))?\\s*", "");
         boolean isNullable = all.replaceAll("<.*", "").contains("Nullable");
-        return new Member(name, boxed(plain), isNullable, parameters);
+        return new Member(name, unboxed(plain), isNullable, parameters);
     }
 
     /** A value that becomes optional changes its type only in Java. */
-    private static String boxed(String type) {
+    private static String unboxed(String type) {
         return switch (type) {
             case "Integer" -> "int";
             case "Long" -> "long";
@@ -198,20 +202,5 @@ public final class ApiChanges {
             case "Boolean" -> "boolean";
             default -> type;
         };
-    }
-
-    private static final class Source extends SimpleJavaFileObject {
-
-        private final String text;
-
-        Source(String name, Map.Entry<String, String> file) {
-            super(URI.create("string:///" + name), JavaFileObject.Kind.SOURCE);
-            this.text = file.getValue();
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
     }
 }

@@ -64,7 +64,8 @@ public final class ExampleTests {
                                         .file());
     }
 
-    private static boolean isEmpty(TypeElement type) {
+    /** Whether a class has no members but constructors. */
+    static boolean isEmpty(TypeElement type) {
         return type.getEnclosedElements().stream()
                 .allMatch(it -> it.getKind() == ElementKind.CONSTRUCTOR);
     }

@@ -10,8 +10,6 @@ final class ExampleWords {
     /** A part of a name, and the text for it. The first match is used. */
     private record Word(String part, String example) {}
 
-    private record Figure(String part, String example) {}
-
     private static final List<Word> TEXTS =
             List.of(
                     new Word("email", "ada@example.com"),
@@ -52,22 +50,22 @@ final class ExampleWords {
                     new Word("code", "A1"),
                     new Word("type", "standard"));
 
-    private static final List<Figure> NUMBERS =
+    private static final List<Word> NUMBERS =
             List.of(
-                    new Figure("price", "9.90"),
-                    new Figure("amount", "9.90"),
-                    new Figure("balance", "9.90"),
-                    new Figure("rate", "0.5"),
-                    new Figure("percent", "50"),
-                    new Figure("age", "36"),
-                    new Figure("year", "2026"),
-                    new Figure("month", "11"),
-                    new Figure("quantity", "2"),
-                    new Figure("size", "10"),
-                    new Figure("limit", "10"),
-                    new Figure("port", "8080"),
-                    new Figure("latitude", "51.5"),
-                    new Figure("longitude", "-0.1"));
+                    new Word("price", "9.90"),
+                    new Word("amount", "9.90"),
+                    new Word("balance", "9.90"),
+                    new Word("rate", "0.5"),
+                    new Word("percent", "50"),
+                    new Word("age", "36"),
+                    new Word("year", "2026"),
+                    new Word("month", "11"),
+                    new Word("quantity", "2"),
+                    new Word("size", "10"),
+                    new Word("limit", "10"),
+                    new Word("port", "8080"),
+                    new Word("latitude", "51.5"),
+                    new Word("longitude", "-0.1"));
 
     private static final List<String> FALSE = List.of("has", "deleted", "disabled", "locked");
 
@@ -89,8 +87,8 @@ final class ExampleWords {
         var plain = plain(name);
         // "page" ends in "age", so the part has to begin a word of the name.
         return NUMBERS.stream()
-                .filter(figure -> plain.startsWith(figure.part()) || hasWord(name, figure.part()))
-                .map(figure -> new BigDecimal(figure.example()))
+                .filter(word -> plain.startsWith(word.part()) || hasWord(name, word.part()))
+                .map(word -> new BigDecimal(word.example()))
                 .findFirst()
                 .orElse(BigDecimal.ONE);
     }

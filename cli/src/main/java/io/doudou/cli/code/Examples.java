@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
@@ -129,6 +128,11 @@ final class Examples {
             return new Wanted(type, name, only, mayBeNull, Optional.empty(), inside);
         }
 
+        /** A request for another type under the same name, without limits. */
+        Wanted as(TypeMirror other) {
+            return new Wanted(other, name, Limits.NONE, false, Optional.empty(), inside);
+        }
+
         Wanted element(TypeMirror elementType) {
             var limits = Limits.of(elementType.getAnnotationMirrors());
             return new Wanted(elementType, singular(name), limits, false, Optional.empty(), inside);
@@ -148,11 +152,10 @@ final class Examples {
 
     /** The value of {@code @Example}, for strings, numbers and booleans. */
     private Optional<Expression> declaredExample(Wanted wanted) {
-        var declaredExample = wanted.declaredExample();
-        if (declaredExample.isEmpty()) {
-            return declaredExample.map(Expression::text);
+        if (wanted.declaredExample().isEmpty()) {
+            return Optional.empty();
         }
-        var text = declaredExample.get();
+        var text = wanted.declaredExample().get();
         var type = wanted.type().toString().replaceAll(".*[. ]", "");
         if (type.equals("String")) {
             var limits = wanted.limits();
@@ -212,11 +215,8 @@ final class Examples {
     }
 
     private Expression wildcard(Wanted wanted, WildcardType type) {
-        return Stream.of(
-                        Optional.ofNullable(type.getExtendsBound()),
-                        Optional.ofNullable(type.getSuperBound()))
-                .flatMap(Optional::stream)
-                .findFirst()
+        return Optional.ofNullable(type.getExtendsBound())
+                .or(() -> Optional.ofNullable(type.getSuperBound()))
                 .map(bound -> value(wanted.element(bound)))
                 .orElse(Expression.text("null"));
     }
@@ -255,8 +255,8 @@ final class Examples {
         var element = (TypeElement) type.asElement();
         return switch (element.getQualifiedName().toString()) {
             case "java.lang.String", "java.lang.CharSequence" -> text(wanted);
-            case "java.lang.Boolean" -> primitiveOf(wanted, TypeKind.BOOLEAN);
-            case "java.lang.Character" -> primitiveOf(wanted, TypeKind.CHAR);
+            case "java.lang.Boolean" -> made(wanted.as(types.getPrimitiveType(TypeKind.BOOLEAN)));
+            case "java.lang.Character" -> made(wanted.as(types.getPrimitiveType(TypeKind.CHAR)));
             case "java.lang.Byte" -> primitive(wanted, TypeKind.BYTE);
             case "java.lang.Short" -> primitive(wanted, TypeKind.SHORT);
             case "java.lang.Integer" -> primitive(wanted, TypeKind.INT);
@@ -308,17 +308,6 @@ final class Examples {
 
     private static BigDecimal number(Wanted wanted) {
         return wanted.limits().nearest(ExampleWords.number(wanted.name()));
-    }
-
-    private Expression primitiveOf(Wanted wanted, TypeKind kind) {
-        return made(
-                new Wanted(
-                        types.getPrimitiveType(kind),
-                        wanted.name(),
-                        wanted.limits(),
-                        false,
-                        Optional.empty(),
-                        wanted.inside()));
     }
 
     private static Expression text(Wanted wanted) {
@@ -449,16 +438,7 @@ final class Examples {
     private Expression permitted(Wanted wanted, TypeElement element) {
         return element.getPermittedSubclasses().stream()
                 .findFirst()
-                .map(
-                        it ->
-                                value(
-                                        new Wanted(
-                                                it,
-                                                wanted.name(),
-                                                Limits.NONE,
-                                                false,
-                                                Optional.empty(),
-                                                wanted.inside())))
+                .map(it -> value(wanted.as(it)))
                 .orElse(Expression.text("null"));
     }
 

@@ -1,18 +1,11 @@
 package io.doudou.cli.code;
 
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
 import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.project.Javac.Analysis;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +14,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import javax.lang.model.element.Modifier;
-import javax.lang.model.element.TypeElement;
 
 /** Adds components to existing records, and changes nothing else in the file. */
 public final class RecordCode {
@@ -43,47 +35,24 @@ public final class RecordCode {
      * @return empty when no file of the project has the record
      */
     public Optional<Addition> add(String record, List<String> components, Set<String> imports) {
-        for (var unit : analysis.units()) {
-            var tree = find(unit, record);
-            if (tree.isPresent()) {
-                return Optional.of(add(unit, tree.get(), record, components, imports));
-            }
-        }
-        return Optional.empty();
+        return DeclaredClass.all(analysis).stream()
+                .filter(each -> each.name().equals(record))
+                .findFirst()
+                .map(each -> add(each, components, imports));
     }
 
-    private Optional<ClassTree> find(CompilationUnitTree unit, String record) {
-        var found = new ArrayList<ClassTree>();
-        new TreePathScanner<Void, Void>() {
-            @Override
-            public Void visitClass(ClassTree tree, Void nothing) {
-                if (tree.getKind() == Tree.Kind.RECORD
-                        && trees.getElement(getCurrentPath()) instanceof TypeElement type
-                        && type.getQualifiedName().contentEquals(record)) {
-                    found.add(tree);
-                }
-                return super.visitClass(tree, null);
-            }
-        }.scan(unit, null);
-        return found.stream().findFirst();
-    }
-
-    private Addition add(
-            CompilationUnitTree unit,
-            ClassTree tree,
-            String record,
-            List<String> components,
-            Set<String> imports) {
+    private Addition add(DeclaredClass record, List<String> components, Set<String> imports) {
+        var unit = record.unit();
         var positions = trees.getSourcePositions();
         var last =
-                tree.getMembers().stream()
+                record.tree().getMembers().stream()
                         .filter(VariableTree.class::isInstance)
                         .filter(member -> positions.getStartPosition(unit, member) >= 0)
                         .filter(member -> !isStatic((VariableTree) member))
                         .mapToLong(member -> positions.getEndPosition(unit, member))
                         .max()
                         .orElseThrow();
-        var file = textOf(unit);
+        var file = record.fileText();
         var text =
                 components.stream()
                         .map(component -> ",\n        " + component)
@@ -101,8 +70,8 @@ public final class RecordCode {
                                         .filter(type -> !known.contains(type))
                                         .collect(Collectors.toCollection(TreeSet::new))));
         return new Addition(
-                Path.of(unit.getSourceFile().toUri()),
-                record,
+                record.file(),
+                record.name(),
                 components,
                 unit.getLineMap().getLineNumber(last),
                 Insertion.applied(file, insertions));
@@ -110,13 +79,5 @@ public final class RecordCode {
 
     private static boolean isStatic(VariableTree variable) {
         return variable.getModifiers().getFlags().contains(Modifier.STATIC);
-    }
-
-    private static String textOf(CompilationUnitTree unit) {
-        try {
-            return unit.getSourceFile().getCharContent(true).toString();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 }

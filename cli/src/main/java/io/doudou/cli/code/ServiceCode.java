@@ -2,8 +2,6 @@ package io.doudou.cli.code;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
 import io.doudou.cli.code.MethodText.Body;
@@ -11,8 +9,6 @@ import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Message;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import javax.lang.model.element.Element;
@@ -53,14 +50,14 @@ public final class ServiceCode {
     private final Trees trees;
     private final Elements elements;
     private final Types types;
-    private final List<CompilationUnitTree> units;
+    private final List<DeclaredClass> classes;
     private final Body body;
 
     private ServiceCode(Analysis analysis, Body body) {
         this.trees = Trees.instance(analysis.task());
         this.elements = analysis.task().getElements();
         this.types = analysis.task().getTypes();
-        this.units = analysis.units();
+        this.classes = DeclaredClass.all(analysis);
         this.body = body;
     }
 
@@ -97,21 +94,15 @@ public final class ServiceCode {
 
     /** Qualified names of the topic interfaces, with the files that declare them. */
     public static Map<String, Path> topics(Analysis analysis) {
-        var code = new ServiceCode(analysis, Body.STUB);
-        var topics = new LinkedHashMap<String, Path>();
-        for (var unit : code.units) {
-            new TreePathScanner<Void, Void>() {
-                @Override
-                public Void visitClass(ClassTree tree, Void nothing) {
-                    if (code.trees.getElement(getCurrentPath()) instanceof TypeElement type
-                            && isOfTopics(type)) {
-                        topics.put(type.getQualifiedName().toString(), fileOf(unit));
-                    }
-                    return super.visitClass(tree, null);
-                }
-            }.scan(unit, null);
-        }
-        return topics;
+        return files(DeclaredClass.all(analysis), ServiceCode::isOfTopics);
+    }
+
+    private static Map<String, Path> files(List<DeclaredClass> all, Predicate<TypeElement> wanted) {
+        var files = new LinkedHashMap<String, Path>();
+        all.stream()
+                .filter(it -> wanted.test(it.type()))
+                .forEach(it -> files.put(it.name(), it.file()));
+        return files;
     }
 
     private static boolean isOfTopics(TypeElement type) {
@@ -120,45 +111,12 @@ public final class ServiceCode {
     }
 
     private Plan plan(Compilation compilation) {
-        var contracts = new LinkedHashMap<TypeElement, Path>();
-        var classes = new ArrayList<TreePath>();
-        units.forEach(unit -> collect(unit, contracts, classes));
-        var services = new LinkedHashMap<String, Path>();
-        contracts.forEach((type, file) -> services.put(type.getQualifiedName().toString(), file));
+        var services = files(classes, ServiceCode::isService);
         var problems = problems(compilation, services);
         if (!problems.isEmpty()) {
             return new Plan(problems, services, Set.of(), List.of(), List.of());
         }
-        return filled(services, implementations(contracts.keySet(), classes));
-    }
-
-    private void collect(
-            CompilationUnitTree unit, Map<TypeElement, Path> contracts, List<TreePath> classes) {
-        new TreePathScanner<Void, Void>() {
-            @Override
-            public Void visitClass(ClassTree tree, Void nothing) {
-                if (trees.getElement(getCurrentPath()) instanceof TypeElement type) {
-                    if (isService(type)) {
-                        contracts.put(type, fileOf(unit));
-                    } else if (isConcrete(type)) {
-                        classes.add(getCurrentPath());
-                    }
-                }
-                return super.visitClass(tree, null);
-            }
-        }.scan(unit, null);
-    }
-
-    private static Path fileOf(CompilationUnitTree unit) {
-        return Path.of(unit.getSourceFile().toUri());
-    }
-
-    private static String textOf(CompilationUnitTree unit) {
-        try {
-            return unit.getSourceFile().getCharContent(true).toString();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return filled(services, implementations());
     }
 
     /** {@code @Remote} services have only a client, and need no implementation. */
@@ -206,14 +164,17 @@ public final class ServiceCode {
         return folder;
     }
 
-    private List<Implementation> implementations(Set<TypeElement> contracts, List<TreePath> paths) {
+    /** A class that implements a service interface. */
+    private record Implementation(DeclaredClass contract, DeclaredClass declared) {}
+
+    private List<Implementation> implementations() {
+        var contracts = classes.stream().filter(it -> isService(it.type())).toList();
         var found = new ArrayList<Implementation>();
-        for (var path : paths) {
-            var type = (TypeElement) trees.getElement(path);
+        for (var each : classes) {
             for (var contract : contracts) {
-                if (types.isSubtype(type.asType(), types.erasure(contract.asType()))) {
-                    var tree = (ClassTree) path.getLeaf();
-                    found.add(new Implementation(contract, type, path.getCompilationUnit(), tree));
+                var service = types.erasure(contract.type().asType());
+                if (isConcrete(each.type()) && types.isSubtype(each.type().asType(), service)) {
+                    found.add(new Implementation(contract, each));
                 }
             }
         }
@@ -225,38 +186,39 @@ public final class ServiceCode {
         var notices = new ArrayList<Notice>();
         var byFile = new LinkedHashMap<CompilationUnitTree, FileChange>();
         for (var implementation : implementations) {
-            unimplemented.remove(implementation.contract().getQualifiedName().toString());
+            var contract = implementation.contract();
+            var declared = implementation.declared();
+            unimplemented.remove(contract.name());
             var differences =
-                    InterfaceDifferences.between(
-                            implementation.contract(), implementation.type(), elements, types);
-            differences.outdated().forEach(it -> notices.add(notice(implementation, it)));
+                    InterfaceDifferences.between(contract.type(), declared.type(), elements, types);
+            differences.outdated().forEach(it -> notices.add(notice(declared, it)));
             if (!differences.missing().isEmpty()) {
-                byFile.computeIfAbsent(implementation.unit(), FileChange::new)
-                        .add(implementation, differences);
+                byFile.computeIfAbsent(declared.unit(), _ -> new FileChange(declared))
+                        .add(declared, differences);
             }
         }
         var additions = byFile.values().stream().flatMap(it -> it.additions().stream()).toList();
         return new Plan(List.of(), services, unimplemented, additions, notices);
     }
 
-    private Notice notice(Implementation implementation, InterfaceDifferences.Outdated outdated) {
+    private Notice notice(DeclaredClass implementation, InterfaceDifferences.Outdated outdated) {
         var unit = implementation.unit();
         var tree = trees.getTree(outdated.method());
         var position = trees.getSourcePositions().getStartPosition(unit, tree);
-        var line = lineOfName(unit, position, outdated.method());
-        return new Notice(fileOf(unit), line, outdated.reason());
+        var line = lineOfName(implementation, position, outdated.method());
+        return new Notice(implementation.file(), line, outdated.reason());
     }
 
     /** The line with the name of a method, below its comments and annotations. */
-    private static long lineOfName(CompilationUnitTree unit, long start, Element method) {
-        var text = textOf(unit);
-        var name = text.indexOf(method.getSimpleName() + "(", (int) start);
-        return unit.getLineMap().getLineNumber(name < 0 ? start : name);
+    private static long lineOfName(DeclaredClass owner, long start, Element method) {
+        var name = owner.fileText().indexOf(method.getSimpleName() + "(", (int) start);
+        return owner.unit().getLineMap().getLineNumber(name < 0 ? start : name);
     }
 
     /** All insertions into one file, which may have several classes. */
     private final class FileChange {
         private final CompilationUnitTree unit;
+        private final Path file;
         private final String text;
         private final List<Insertion> insertions = new ArrayList<>();
         private final Set<String> imports = new TreeSet<>();
@@ -264,12 +226,13 @@ public final class ServiceCode {
 
         private record Added(String type, List<String> methods, Insertion insertion) {}
 
-        FileChange(CompilationUnitTree unit) {
-            this.unit = unit;
-            this.text = textOf(unit);
+        FileChange(DeclaredClass first) {
+            this.unit = first.unit();
+            this.file = first.file();
+            this.text = first.fileText();
         }
 
-        void add(Implementation implementation, InterfaceDifferences differences) {
+        void add(DeclaredClass implementation, InterfaceDifferences differences) {
             var names = new TypeNames(elements, unit, implementation.type());
             var place = placeOf(implementation.tree());
             var stores = new StoreText(types, names, resources(implementation.type(), differences));
@@ -294,10 +257,7 @@ public final class ServiceCode {
 
         /** Only an empty class gets stores; others already have their own code. */
         private List<StoredResource> resources(TypeElement type, InterfaceDifferences differences) {
-            boolean isEmpty =
-                    type.getEnclosedElements().stream()
-                            .allMatch(it -> it.getKind() == ElementKind.CONSTRUCTOR);
-            return body == Body.EXAMPLE && isEmpty
+            return body == Body.EXAMPLE && ExampleTests.isEmpty(type)
                     ? StoredResource.of(differences.missing(), new Boxes(types))
                     : List.of();
         }
@@ -324,8 +284,7 @@ public final class ServiceCode {
         }
 
         private Addition addition(Added it, String content) {
-            return new Addition(
-                    fileOf(unit), it.type(), it.methods(), lineOf(it.insertion()), content);
+            return new Addition(file, it.type(), it.methods(), lineOf(it.insertion()), content);
         }
 
         /** The line of the first added method, including other insertions above it. */

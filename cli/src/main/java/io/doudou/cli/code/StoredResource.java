@@ -21,7 +21,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 /**
  * A REST resource that a mock service can store, recognized by its paths: {@code GET /pets/{id}}
@@ -133,11 +132,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         if (!path.matches()) {
             return Optional.empty();
         }
-        var parts =
-                boxes.element(method.getReturnType())
-                        .filter(type -> type.getKind() == ElementKind.RECORD)
-                        .map(type -> ElementFilter.recordComponentsIn(type.getEnclosedElements()))
-                        .orElse(List.of());
+        var parts = boxes.components(method.getReturnType());
         var records =
                 boxes.element(method.getReturnType())
                         .map(TypeElement::getPermittedSubclasses)
@@ -183,7 +178,10 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         boolean isOfType = variable.regionMatches(true, 0, type, 0, type.length());
         var rest = isOfType ? variable.substring(type.length()) : variable;
         return Stream.of(variable, isId || rest.isEmpty() ? "id" : decapitalised(rest))
-                .flatMap(name -> component(record, name).stream())
+                .<RecordComponentElement>flatMap(
+                        name ->
+                                record.getRecordComponents().stream()
+                                        .filter(each -> each.getSimpleName().contentEquals(name)))
                 .filter(each -> boxes.areSame(each.asType(), id.asType()))
                 .filter(each -> KEYS.contains(boxes.name(each.asType())))
                 .findFirst();
@@ -191,12 +189,6 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
 
     private static String decapitalised(String name) {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
-    }
-
-    static Optional<RecordComponentElement> component(TypeElement record, String name) {
-        return ElementFilter.recordComponentsIn(record.getEnclosedElements()).stream()
-                .filter(each -> each.getSimpleName().contentEquals(name))
-                .findFirst();
     }
 
     /** A field name that no parameter of the service shadows. */

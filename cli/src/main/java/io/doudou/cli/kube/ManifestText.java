@@ -45,7 +45,7 @@ final class ManifestText {
         values.put("manage-port", String.valueOf(settings.managePort()));
         values.put("gossip-port", String.valueOf(GOSSIP_PORT));
         values.put("root-path", settings.rootPath());
-        var grace = settings.stopDelay().plus(settings.grace()).plus(LAST).plus(MARGIN);
+        var grace = PodSettings.STOP_DELAY.plus(settings.grace()).plus(LAST).plus(MARGIN);
         values.put("grace", String.valueOf(grace.toSeconds()));
         values.put("budget", part("budget.yaml"));
     }
@@ -97,7 +97,7 @@ final class ManifestText {
         comment(
                 lines,
                 "How long a stopping node keeps serving, until it is out of load balancing.");
-        add(lines, "GDD_STOP_DELAY", seconds(settings.stopDelay()));
+        add(lines, "GDD_STOP_DELAY", seconds(PodSettings.STOP_DELAY));
         add(lines, "GDD_GRACE_TIMEOUT", seconds(settings.grace()));
         if (isCluster) {
             add(lines, "GDD_MODE", "micro");

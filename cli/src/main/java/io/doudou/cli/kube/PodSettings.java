@@ -32,7 +32,7 @@ final class PodSettings {
     /** Lower ports need privileges that pods do not have. */
     private static final int PORT_MIN = 1024;
 
-    private static final Duration STOP_DELAY = Duration.ofSeconds(10);
+    static final Duration STOP_DELAY = Duration.ofSeconds(10);
 
     private static final Option<Duration> GRACE =
             Option.duration("GDD_GRACE_TIMEOUT", Duration.ofSeconds(15));
@@ -167,10 +167,6 @@ final class PodSettings {
     /** The prefix of all paths, including those of the health checks. */
     String rootPath() {
         return settings.text("GDD_ROUTE_ROOT_PATH").orElse("").strip();
-    }
-
-    Duration stopDelay() {
-        return STOP_DELAY;
     }
 
     Duration grace() {

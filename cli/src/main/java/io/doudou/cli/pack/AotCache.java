@@ -55,15 +55,6 @@ public final class AotCache {
         }
     }
 
-    /** Removes the output of an earlier run. */
-    public static void remove(PackedService service) {
-        try {
-            FileTree.delete(service.cache());
-        } catch (IOException broken) {
-            throw new Failure("cannot remove " + service.cache() + ": " + broken, broken);
-        }
-    }
-
     private void train(PackedService service, Path notes) throws IOException {
         var file = service.cacheFile();
         Files.createDirectories(service.cache());

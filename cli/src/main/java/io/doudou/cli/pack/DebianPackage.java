@@ -61,8 +61,7 @@ public final class DebianPackage {
     private static void write(Path folder, String name, String text, boolean isProgram)
             throws IOException {
         var file = folder.resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        FileTree.write(file, text);
         var permissions = isProgram ? "rwxr-xr-x" : "rw-r--r--";
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }

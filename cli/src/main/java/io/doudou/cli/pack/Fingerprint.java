@@ -50,8 +50,7 @@ final class Fingerprint {
         }
         Files.deleteIfExists(file);
         work.run();
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, now);
+        FileTree.write(file, now);
     }
 
     /** The work whose result is cached. */

@@ -1,5 +1,7 @@
 package io.doudou.cli.pack;
 
+import io.doudou.cli.project.FileTree;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +13,6 @@ import java.util.TreeMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -39,12 +40,10 @@ final class FixedJar {
 
     /** Adds everything in a folder but the manifest. */
     FixedJar with(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (var file : all.filter(Files::isRegularFile).toList()) {
-                var path = folder.relativize(file).toString().replace('\\', '/');
-                if (!path.equals(JarFile.MANIFEST_NAME)) {
-                    with(path, Files.readAllBytes(file));
-                }
+        for (var file : FileTree.files(folder)) {
+            var path = folder.relativize(file).toString().replace('\\', '/');
+            if (!path.equals(JarFile.MANIFEST_NAME)) {
+                with(path, Files.readAllBytes(file));
             }
         }
         return this;

@@ -47,15 +47,6 @@ public final class JavaRuntime {
         }
     }
 
-    /** Removes the output of an earlier run. */
-    public static void remove(PackedService service) {
-        try {
-            FileTree.delete(service.runtime());
-        } catch (IOException broken) {
-            throw new Failure("cannot remove " + service.runtime() + ": " + broken, broken);
-        }
-    }
-
     private void link(PackedService service) throws IOException {
         try (var step = terminal.step("Making a Java runtime")) {
             FileTree.delete(service.runtime());

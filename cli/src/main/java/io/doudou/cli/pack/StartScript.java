@@ -1,6 +1,7 @@
 package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,8 +91,7 @@ public final class StartScript {
     private Path write(String name, String text, String permissions) {
         var file = service.folder().resolve(name);
         try {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text);
+            FileTree.write(file, text);
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
             }

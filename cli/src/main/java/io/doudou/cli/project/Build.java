@@ -1,13 +1,13 @@
 package io.doudou.cli.project;
 
+import io.doudou.cli.shell.Terminal;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,8 +132,7 @@ public final class Build {
     private static void begin(Module module) {
         forget(module);
         try {
-            Files.createDirectories(module.startStamp().getParent());
-            Files.write(module.startStamp(), new byte[0]);
+            FileTree.write(module.startStamp(), new byte[0]);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
@@ -157,6 +156,14 @@ public final class Build {
         public boolean succeeded() {
             return messages.stream().noneMatch(Message::error);
         }
+
+        /** Prints the warnings, and returns the errors as they are printed. */
+        public List<String> report(Project project, Terminal terminal) {
+            messages.stream()
+                    .filter(it -> !it.error())
+                    .forEach(it -> terminal.warning(it.shown(project)));
+            return messages.stream().filter(Message::error).map(it -> it.shown(project)).toList();
+        }
     }
 
     /**
@@ -168,8 +175,8 @@ public final class Build {
         var failed = false;
         for (var module : project.modules()) {
             if (failed) {
-                forget(module); // It would only repeat the errors, and is compiled when they are
-                // fixed.
+                // It would only repeat the errors, and is compiled when they are fixed.
+                forget(module);
             } else if (!isCurrent(module)) {
                 var compilation = compile(module);
                 messages.addAll(compilation.messages());
@@ -234,7 +241,7 @@ public final class Build {
         try {
             writeClasses(module, compilation);
             writeSources(module, compilation);
-            copyResources(module);
+            FileTree.copy(module.resources(), module.classes());
         } catch (IOException broken) {
             throw new Failure("cannot write into " + module.folder() + ": " + broken, broken);
         }
@@ -251,9 +258,9 @@ public final class Build {
         }
         for (var output : compilation.classes().entrySet()) {
             var file = module.classes().resolve(output.getKey());
-            if (!hasContent(file, output.getValue())) {
+            if (!FileTree.hasContent(file, output.getValue())) {
                 forgetDependents(module);
-                put(file, output.getValue());
+                FileTree.write(file, output.getValue());
             }
         }
     }
@@ -279,26 +286,9 @@ public final class Build {
         }
         for (var source : compilation.sources().entrySet()) {
             var file = folder.resolve(source.getKey());
-            if (!hasContent(file, source.getValue())) {
-                put(file, source.getValue());
+            if (!FileTree.hasContent(file, source.getValue())) {
+                FileTree.write(file, source.getValue());
             }
-        }
-    }
-
-    private static boolean hasContent(Path file, byte[] content) throws IOException {
-        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
-    }
-
-    private static void put(Path file, byte[] content) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.write(file, content);
-    }
-
-    private static void copyResources(Module module) throws IOException {
-        for (var file : Module.files(module.resources(), "")) {
-            var target = module.classes().resolve(module.resources().relativize(file));
-            Files.createDirectories(target.getParent());
-            Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 }

@@ -5,7 +5,6 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -157,9 +156,7 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     /** Writes the classes into a folder. */
     public void write(Path folder) throws IOException {
         for (var output : compilation.classes().entrySet()) {
-            var target = folder.resolve(output.getKey());
-            Files.createDirectories(target.getParent());
-            Files.write(target, output.getValue());
+            FileTree.write(folder.resolve(output.getKey()), output.getValue());
         }
     }
 }

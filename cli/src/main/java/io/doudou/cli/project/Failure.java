@@ -44,6 +44,11 @@ public final class Failure extends RuntimeException {
         this.details = List.of();
     }
 
+    /** A failure for an invalid command line. */
+    public static Failure misused(String sentence) {
+        return new Failure(MISUSED, sentence, List.of());
+    }
+
     public String sentence() {
         return sentence;
     }

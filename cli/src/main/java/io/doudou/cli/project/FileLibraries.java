@@ -37,16 +37,9 @@ public record FileLibraries(Path cache, String doudouVersion) {
      */
     public Libraries of(JavaFile file, Shell shell, Terminal terminal) {
         var project = project(file);
-        var module = project.modules().getFirst();
-        var known = Libraries.known(project, module);
-        if (known.isPresent()) {
-            return known.get();
-        }
-        try (var step = terminal.step("Asking Maven for the libraries")) {
-            var found = new Maven(shell).libraries(project).getOrDefault(module, Libraries.NONE);
-            step.done();
-            return found;
-        }
+        return new Maven(shell)
+                .libraries(project, terminal)
+                .getOrDefault(project.modules().getFirst(), Libraries.NONE);
     }
 
     /** A project without sources that has the libraries of a file. */

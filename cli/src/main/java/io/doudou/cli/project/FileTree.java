@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists, copies and deletes folders with their content. */
+/** Writes files, and lists, copies and deletes folders with their content. */
 public final class FileTree {
 
     private FileTree() {}
@@ -18,6 +19,23 @@ public final class FileTree {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(Files::isRegularFile).sorted().toList();
         }
+    }
+
+    /** Writes a file, and creates the folders above it. */
+    public static void write(Path file, byte[] content) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.write(file, content);
+    }
+
+    /** As {@link #write(Path, byte[])}, in UTF-8. */
+    public static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    /** Whether a file exists and has exactly this content. */
+    public static boolean hasContent(Path file, byte[] content) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
     }
 
     /** Copies all files of a folder, which may be in a jar; does nothing if it does not exist. */

@@ -34,7 +34,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
      */
     public static JavaFile read(Path path) {
         if (!Files.isRegularFile(path)) {
-            throw new Failure(Failure.MISUSED, why(path), List.of());
+            throw Failure.misused(why(path));
         }
         try {
             return of(path, TextFile.read(path));

@@ -79,13 +79,11 @@ public final class Javac implements AutoCloseable {
             List<SourceText> sources,
             List<Path> classPath,
             List<Path> resources,
-            List<String> options,
             BiFunction<Analysis, Compilation, T> reading) {
-        var all = new ArrayList<>(options);
-        all.add("--should-stop=ifError=FLOW"); // A class that lacks a method must not hide errors
-        // in others.
+        // A class that lacks a method must not hide errors in others.
+        var options = List.of("--should-stop=ifError=FLOW");
         var files = new MemoryFiles(disk, resources);
-        return run(sources, classPath, files, all, Javac::understand, reading);
+        return run(sources, classPath, files, options, Javac::understand, reading);
     }
 
     /**

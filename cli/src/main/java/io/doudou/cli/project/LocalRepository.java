@@ -62,10 +62,8 @@ public record LocalRepository(Path folder) {
     /** Copies the libraries of a release that are missing or differ. */
     public void add(Installation release) throws IOException {
         var source = release.home().resolve("repository");
-        try (var files = Files.walk(source)) {
-            for (var file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
-                add(file, folder.resolve(source.relativize(file).toString()));
-            }
+        for (var file : FileTree.files(source)) {
+            add(file, folder.resolve(source.relativize(file).toString()));
         }
     }
 

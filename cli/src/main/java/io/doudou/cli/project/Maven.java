@@ -4,6 +4,7 @@ import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Shell.MissingProgram;
+import io.doudou.cli.shell.Terminal;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -56,6 +57,18 @@ public final class Maven {
             found.put(module, Libraries.known(project, module).orElse(Libraries.NONE));
         }
         return found;
+    }
+
+    /** As {@link #libraries(Project)}, and shows the progress if Maven has to run. */
+    public Map<Module, Libraries> libraries(Project project, Terminal terminal) {
+        if (librariesAreKnown(project)) {
+            return libraries(project);
+        }
+        try (var step = terminal.step("Asking Maven for the libraries")) {
+            var found = libraries(project);
+            step.done();
+            return found;
+        }
     }
 
     /** Whether {@link #libraries} returns without running Maven. */

@@ -3,10 +3,8 @@ package io.doudou.cli.project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One Maven module of a project, laid out as Maven expects it.
@@ -74,10 +72,9 @@ public record Module(Path folder, Pom pom) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(file -> file.toString().endsWith(ending))
-                    .filter(Files::isRegularFile)
-                    .sorted(Comparator.naturalOrder())
+        try {
+            return FileTree.files(folder).stream()
+                    .filter(file -> file.toString().endsWith(ending))
                     .toList();
         } catch (IOException broken) {
             throw new Failure("cannot list " + folder + ": " + broken.getMessage(), broken);

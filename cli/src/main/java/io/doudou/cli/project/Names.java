@@ -1,7 +1,6 @@
 package io.doudou.cli.project;
 
 import java.text.Normalizer;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -28,19 +27,15 @@ public record Names(String project, String type, String packageName) {
         var latin = latin(folder);
         var type = camel(latin);
         if (!SourceVersion.isName(type)) {
-            throw new Failure(
-                    Failure.MISUSED,
+            throw Failure.misused(
                     "no Java name can be made of the folder name '"
                             + folder
-                            + "'; begin it with a letter from a to z, such as user-service",
-                    List.of());
+                            + "'; begin it with a letter from a to z, such as user-service");
         }
         var chosen = packageName.orElse(type.toLowerCase(Locale.ROOT));
         if (!SourceVersion.isName(chosen, SourceVersion.latest())) {
-            throw new Failure(
-                    Failure.MISUSED,
-                    "'" + chosen + "' cannot be a package; choose one: --package com.shop.user",
-                    List.of());
+            throw Failure.misused(
+                    "'" + chosen + "' cannot be a package; choose one: --package com.shop.user");
         }
         return new Names(artifact(latin), type, chosen);
     }

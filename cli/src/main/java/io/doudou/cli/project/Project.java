@@ -118,6 +118,14 @@ public record Project(Path root, List<Module> modules, Path home) {
         };
     }
 
+    /** The first module with a main class; the first of all if none has one. */
+    public Module mainModule() {
+        return modules.stream()
+                .filter(module -> module.mainClass().isPresent())
+                .findFirst()
+                .orElse(modules.getFirst());
+    }
+
     /**
      * Reduces the project to one service: the nearest program to the folder in which the command
      * runs, and its dependencies.

@@ -82,13 +82,11 @@ public record StoredType(String type) {
     static StoredType chosen(String type, String service) {
         var name = Names.camel(type);
         if (!ONE_WORD.matcher(name).matches() || !isFree(name, service)) {
-            throw new Failure(
-                    Failure.MISUSED,
+            throw Failure.misused(
                     "'"
                             + type
                             + "' is not a valid name for the stored type; choose one noun, such as"
-                            + " Product",
-                    List.of());
+                            + " Product");
         }
         return new StoredType(name);
     }

@@ -58,15 +58,8 @@ public interface Shell {
     final class MissingProgram extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final String name;
-
         MissingProgram(String name) {
             super("there is no program `" + name + "` on the PATH");
-            this.name = name;
-        }
-
-        public String name() {
-            return name;
         }
     }
 }

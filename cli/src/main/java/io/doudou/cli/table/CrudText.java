@@ -220,7 +220,7 @@ public final class CrudText {
     }
 
     private String filled(String template) {
-        var variable = variable(type);
+        var variable = RecordText.componentName(Cases.toSnake(type));
         var key = key();
         var names = key.stream().map(column -> RecordText.componentName(column.name())).toList();
         var parameters =
@@ -267,11 +267,6 @@ public final class CrudText {
             imports.append("import java.util.UUID;\n");
         }
         return imports.toString();
-    }
-
-    private static String variable(String type) {
-        var name = RecordText.componentName(Cases.toSnake(type));
-        return name;
     }
 
     /** A type name as words: {@code order line} for {@code OrderLine}. */

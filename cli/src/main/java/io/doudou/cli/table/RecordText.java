@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.doudou.data.schema.Describer;
 import io.doudou.data.schema.IndexDefinition;
 import io.doudou.data.schema.RecordDescription;
+import io.doudou.data.schema.RecordDescription.Reference;
 import io.doudou.generator.read.Cases;
 
 import java.util.ArrayList;
@@ -150,19 +151,7 @@ public final class RecordText {
                     "check = "
                             + array(
                                     table.checks().stream()
-                                            .map(
-                                                    check ->
-                                                            annotation(
-                                                                    "CheckConstraint",
-                                                                    List.of(
-                                                                            "name = "
-                                                                                    + quoted(
-                                                                                            check
-                                                                                                    .name()),
-                                                                            "constraint = "
-                                                                                    + quoted(
-                                                                                            check
-                                                                                                    .condition()))))
+                                            .map(each -> check(each.name(), each.condition()))
                                             .toList()));
         }
         return members;
@@ -183,6 +172,12 @@ public final class RecordText {
             members.add("unique = true");
         }
         return annotation("Index", members);
+    }
+
+    private String check(String name, String condition) {
+        return annotation(
+                "CheckConstraint",
+                List.of("name = " + quoted(name), "constraint = " + quoted(condition)));
     }
 
     /** One component with its annotations. */
@@ -220,26 +215,20 @@ public final class RecordText {
                 .filter(reference -> reference.column().equals(column.name()))
                 .filter(reference -> records.containsKey(reference.table()))
                 .findFirst()
-                .map(
-                        reference -> {
-                            var members = new ArrayList<String>();
-                            members.add("name = " + quoted(reference.name()));
-                            if (!reference.options().isEmpty()) {
-                                members.add("options = " + quoted(reference.options()));
-                            }
-                            return annotation(
-                                            "ManyToOne",
-                                            List.of(
-                                                    "targetEntity = "
-                                                            + records.get(reference.table())
-                                                            + ".class"))
-                                    + " "
-                                    + annotation(
-                                            "JoinColumn",
-                                            List.of(
-                                                    "foreignKey = "
-                                                            + annotation("ForeignKey", members)));
-                        });
+                .map(this::foreignKey);
+    }
+
+    private String foreignKey(Reference reference) {
+        var members = new ArrayList<String>();
+        members.add("name = " + quoted(reference.name()));
+        if (!reference.options().isEmpty()) {
+            members.add("options = " + quoted(reference.options()));
+        }
+        var target = "targetEntity = " + records.get(reference.table()) + ".class";
+        var key = "foreignKey = " + annotation("ForeignKey", members);
+        return annotation("ManyToOne", List.of(target))
+                + " "
+                + annotation("JoinColumn", List.of(key));
     }
 
     private List<String> members(RecordDescription.Column column) {

@@ -7,7 +7,6 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Maven;
-import io.doudou.cli.project.Message;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
@@ -55,24 +54,12 @@ public final class WatchedService implements AutoCloseable {
         this.terminal = terminal;
         this.arguments = arguments;
         this.doudouVersion = doudouVersion;
-        this.libraries = libraries();
+        this.libraries = new Maven(shell).libraries(project, terminal);
         this.changes = changes();
     }
 
     private Changes changes() {
         return new Changes(project, () -> tell(new LiveCommand.Hold()));
-    }
-
-    private Map<Module, Libraries> libraries() {
-        var maven = new Maven(shell);
-        if (Maven.librariesAreKnown(project)) {
-            return maven.libraries(project);
-        }
-        try (var step = terminal.step("Asking Maven for the libraries")) {
-            var found = maven.libraries(project);
-            step.done();
-            return found;
-        }
     }
 
     /** Starts the service, and updates it until the thread is interrupted. */
@@ -114,7 +101,7 @@ public final class WatchedService implements AutoCloseable {
 
     private void readProjectAgain() {
         project = Project.around(project.home()).service(project.home());
-        libraries = libraries();
+        libraries = new Maven(shell).libraries(project, terminal);
         changes.close();
         changes = changes();
     }
@@ -138,14 +125,7 @@ public final class WatchedService implements AutoCloseable {
         if (!Build.isPlain(project, doudouVersion)) {
             return compileWithMaven();
         }
-        var outcome = new Build(project, libraries, javac).update();
-        outcome.messages().stream()
-                .filter(message -> !message.error())
-                .forEach(message -> terminal.warning(message.shown(project)));
-        return outcome.messages().stream()
-                .filter(Message::error)
-                .map(message -> message.shown(project))
-                .toList();
+        return new Build(project, libraries, javac).update().report(project, terminal);
     }
 
     /** Compiles with Maven, which takes seconds longer but supports every POM. */

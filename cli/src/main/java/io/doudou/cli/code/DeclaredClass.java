@@ -1,0 +1,56 @@
+package io.doudou.cli.code;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+
+import io.doudou.cli.project.Javac.Analysis;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import javax.lang.model.element.TypeElement;
+
+/** A class, interface, enum or record, with its place in the sources. */
+record DeclaredClass(TypeElement type, CompilationUnitTree unit, ClassTree tree) {
+
+    /** All that the sources declare, including nested ones, in the order of their text. */
+    static List<DeclaredClass> all(Analysis analysis) {
+        var trees = Trees.instance(analysis.task());
+        var all = new ArrayList<DeclaredClass>();
+        for (var unit : analysis.units()) {
+            new TreePathScanner<Void, Void>() {
+                @Override
+                public Void visitClass(ClassTree tree, Void nothing) {
+                    if (trees.getElement(getCurrentPath()) instanceof TypeElement type) {
+                        all.add(new DeclaredClass(type, unit, tree));
+                    }
+                    return super.visitClass(tree, null);
+                }
+            }.scan(unit, null);
+        }
+        return all;
+    }
+
+    /** The qualified name. */
+    String name() {
+        return type.getQualifiedName().toString();
+    }
+
+    Path file() {
+        return Path.of(unit.getSourceFile().toUri());
+    }
+
+    /** The text of the whole file, as the compiler has read it. */
+    String fileText() {
+        try {
+            return unit.getSourceFile().getCharContent(true).toString();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+}
