@@ -217,15 +217,8 @@ public record DocumentSources(
 
         private List<ServiceType> services() {
             var services = new ArrayList<ServiceType>();
-            operations
-                    .groups(root)
-                    .forEach(
-                            (group, all) -> {
-                                var service = service(group, all);
-                                if (!service.methods().isEmpty()) {
-                                    services.add(service);
-                                }
-                            });
+            operations.groups(root).forEach((group, all) -> services.add(service(group, all)));
+            services.removeIf(each -> each.methods().isEmpty());
             return services;
         }
 
@@ -236,14 +229,12 @@ public record DocumentSources(
             var within = scope.within();
             var taken = Names.scope();
             var refusals = Refusals.of(all);
-            var methods =
-                    all.stream()
-                            .flatMap(
-                                    each ->
-                                            operations
-                                                    .method(each, within, taken, refusals)
-                                                    .stream())
-                            .toList();
+            var methods = new ArrayList<Method>();
+            all.forEach(
+                    each ->
+                            operations
+                                    .method(each, within, taken, refusals)
+                                    .ifPresent(methods::add));
             return new ServiceType(
                     name, doc(group), methods, within, errors(refusals), roles(methods));
         }

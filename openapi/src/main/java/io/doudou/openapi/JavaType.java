@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A type as written in source code.
@@ -90,18 +89,13 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
 
     /** Converts a list type to a set type. */
     JavaType asSet() {
-        return new JavaType(
-                text.replaceFirst("List<", "Set<"),
-                Stream.concat(
-                                Stream.of("java.util.Set"),
-                                imports.stream()
-                                        .filter(
-                                                each ->
-                                                        !each.equals("java.util.List")
-                                                                || text.lastIndexOf("List<") > 0))
-                        .collect(Collectors.toSet()),
-                nullable,
-                isObject);
+        var setText = text.replaceFirst("List<", "Set<");
+        var all = new TreeSet<>(imports);
+        all.add("java.util.Set");
+        if (!setText.contains("List<")) {
+            all.remove("java.util.List");
+        }
+        return new JavaType(setText, all, nullable, isObject);
     }
 
     /** Returns a copy that allows {@code null} neither as the value nor as an element. */

@@ -115,10 +115,9 @@ final class Logins {
     private Map<String, Node> uses() {
         var uses = new LinkedHashMap<String, Node>();
         addUses(root, uses);
-        root.at(root.at("paths").exists() ? "paths" : "webhooks").members().values().stream()
-                .flatMap(path -> path.reached().stream())
-                .flatMap(path -> path.members().values().stream())
-                .flatMap(operation -> operation.reached().stream())
+        root.at(root.at("paths").exists() ? "paths" : "webhooks")
+                .reachedMembers()
+                .flatMap(Node::reachedMembers)
                 .forEach(operation -> addUses(operation, uses));
         return uses;
     }

@@ -3,6 +3,7 @@ package io.doudou.openapi;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -71,21 +72,21 @@ record Media(Kind kind, String name, String type, Node schema) {
 
     /** Whether any operation consumes or produces XML besides JSON. */
     static boolean isXmlUsed(Node root) {
-        return root.at("paths").members().values().stream()
-                .flatMap(path -> path.reached().stream())
-                .flatMap(path -> path.members().values().stream())
-                .flatMap(operation -> operation.reached().stream())
-                .flatMap(
-                        operation ->
-                                Stream.concat(
-                                        Stream.of(operation.at("requestBody")),
-                                        operation.at("responses").members().values().stream()))
-                .flatMap(body -> body.reached().stream())
+        return root.at("paths")
+                .reachedMembers()
+                .flatMap(Node::reachedMembers)
+                .flatMap(Media::bodies)
                 .map(body -> all(body.at("content").members()))
                 .anyMatch(
                         all ->
                                 xmlType(all).isPresent()
                                         && all.stream().anyMatch(each -> each.kind() == Kind.JSON));
+    }
+
+    private static Stream<Node> bodies(Node operation) {
+        return Stream.concat(
+                operation.at("requestBody").reached().stream(),
+                operation.at("responses").reachedMembers());
     }
 
     /** The XML media type in the list, if any. */
@@ -94,7 +95,7 @@ record Media(Kind kind, String name, String type, Node schema) {
     }
 
     private static Media of(String type, Node node) {
-        var said = type.replaceFirst(";.*", "").strip().toLowerCase(java.util.Locale.ROOT);
+        var said = type.replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
         // Some documents have words such as "file" here, which are not media types.
         var plain = said.contains("/") ? said : "application/octet-stream";
         return new Media(kind(plain, node.at("schema")), type, plain, node.at("schema"));

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A method of an interface.
  *
- * @param route the annotation that has verb and path
+ * @param route the annotation with the HTTP method and the path
  */
 record Method(
         String name,

@@ -1,10 +1,10 @@
 package io.doudou.openapi;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -111,9 +111,7 @@ final class Names {
     }
 
     private static List<String> words(String name) {
-        var words = new ArrayList<String>();
-        WORD.matcher(name).results().forEach(each -> words.add(each.group()));
-        return words;
+        return WORD.matcher(name).results().map(MatchResult::group).toList();
     }
 
     private static String capital(String word) {

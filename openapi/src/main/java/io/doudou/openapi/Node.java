@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A node of a document's tree, with its location. A missing value is a node that does not {@link
@@ -127,6 +128,11 @@ final class Node {
             omissions.add(this, "is left out", lost);
             return Optional.empty();
         }
+    }
+
+    /** The members, or the targets of their references, without broken ones. */
+    Stream<Node> reachedMembers() {
+        return members().values().stream().flatMap(each -> each.reached().stream());
     }
 
     /** Resolves a JSON pointer, following references; the empty pointer is the root. */

@@ -47,7 +47,7 @@ final class Operations {
     private final TextTypes texts;
 
     /**
-     * The operations of a document.
+     * Creates the converter for one document.
      *
      * @param hasHeaders whether methods return the headers that the document names
      */
@@ -71,8 +71,8 @@ final class Operations {
     record Operation(String verb, String path, Node item, Node node) {
 
         /**
-         * The basis of its interface's name: the first tag, or the first path segment after the
-         * common prefix.
+         * The basis of its interface's name: the first tag, or the first path segment after a
+         * prefix such as {@code /api/v1}.
          */
         String group() {
             var tags = node.at("tags").items();
@@ -88,7 +88,7 @@ final class Operations {
         }
     }
 
-    /** The operations of a document by the names of their interfaces. */
+    /** The operations of a document by their {@link Operation#group group}. */
     Map<String, List<Operation>> groups(Node root) {
         var groups = new LinkedHashMap<String, List<Operation>>();
         for (var item : items(root).entrySet()) {
@@ -222,14 +222,12 @@ final class Operations {
                     all.put("path " + name, node.with("in", "path"));
                 }
             }
-            template.query()
-                    .forEach(
-                            (name, value) ->
-                                    all.putIfAbsent(
-                                            "query " + name,
-                                            implied.with("name", name)
-                                                    .with("in", "query")
-                                                    .with("description", "always " + value)));
+            for (var fixed : template.query().entrySet()) {
+                var node = implied.with("name", fixed.getKey()).with("in", "query");
+                all.putIfAbsent(
+                        "query " + fixed.getKey(),
+                        node.with("description", "always " + fixed.getValue()));
+            }
         }
 
         private String addParameter(Node node) {
@@ -280,10 +278,8 @@ final class Operations {
                 }
                 omissions.add(node, "is a text, which callers write themselves");
                 type = JavaType.TEXT;
-            } else if (type.isObject()) {
-                if (isDeep(node)) {
-                    annotations.add(new Annotation("DeepObject"));
-                }
+            } else if (type.isObject() && isDeep(node)) {
+                annotations.add(new Annotation("DeepObject"));
             }
             add(name, optional(type, isRequired), annotations, node);
             return "";
@@ -390,9 +386,8 @@ final class Operations {
             }
             switch (media.kind()) {
                 case JSON -> addJson(body, media, isRequired, others(body, media));
-                case FORM, MULTIPART -> {
-                    return addFields(media, body.at("content").at(media.name()).at("encoding"));
-                }
+                case FORM, MULTIPART ->
+                        addFields(media, body.at("content").at(media.name()).at("encoding"));
                 case TEXT, BINARY -> {
                     boolean isText = media.kind() == Media.Kind.TEXT;
                     var type = isText ? JavaType.TEXT : JavaType.imported("java.io.InputStream");
@@ -484,7 +479,7 @@ final class Operations {
             return isDeclared ? Names.member(element) + (isList ? "s" : "") : "body";
         }
 
-        private String addFields(Media media, Node encodings) {
+        private void addFields(Media media, Node encodings) {
             var object = Schema.of(media.schema());
             boolean isMultipart = media.type().startsWith("multipart/");
             if (isMultipart && media.kind() == Media.Kind.FORM) {
@@ -513,7 +508,6 @@ final class Operations {
                 boolean isRequired = required.contains(wireName);
                 add(name, optional(type, isRequired), annotations, field.getValue());
             }
-            return "";
         }
 
         private JavaType fieldType(Node node, String name) {

@@ -3,12 +3,10 @@ package io.doudou.openapi;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -216,46 +214,28 @@ final class Schema {
 
     /** The properties of an object, those of its {@code allOf} first. */
     Map<String, Node> properties() {
-        var properties = new LinkedHashMap<String, Node>();
-        collect(new HashSet<>(), part -> properties.putAll(part.at("properties").members()));
+        var properties = ownProperties();
         if (!properties.isEmpty()) {
             // Alternatives next to properties describe further properties.
-            var all = new HashSet<String>();
-            collect(
-                    new HashSet<>(),
-                    part ->
-                            Schema.of(part).types().stream()
-                                    .filter(each -> all.add(each.target().identity()))
-                                    .flatMap(each -> ownProperties(each).entrySet().stream())
-                                    .forEach(
-                                            each ->
-                                                    properties.putIfAbsent(
-                                                            each.getKey(), each.getValue())));
+            merged().stream()
+                    .flatMap(part -> of(part).types().stream())
+                    .forEach(each -> of(each).ownProperties().forEach(properties::putIfAbsent));
         }
         return properties;
     }
 
-    private static Map<String, Node> ownProperties(Node alternative) {
+    private Map<String, Node> ownProperties() {
         var properties = new LinkedHashMap<String, Node>();
-        Schema.of(alternative)
-                .collect(
-                        new HashSet<>(),
-                        part -> properties.putAll(part.at("properties").members()));
+        merged().forEach(part -> properties.putAll(part.at("properties").members()));
         return properties;
     }
 
     /** The schema of additional properties; empty if there is none. */
     Optional<Node> otherMembers() {
-        var found = new ArrayList<Node>();
-        collect(
-                new HashSet<>(),
-                part -> {
-                    var others = part.at("additionalProperties");
-                    if (others.isMap() || part.isTrue("additionalProperties")) {
-                        found.add(others);
-                    }
-                });
-        return found.stream().findFirst();
+        return merged().stream()
+                .map(part -> part.at("additionalProperties"))
+                .filter(others -> others.isMap() || others.value().equals(Optional.of(true)))
+                .findFirst();
     }
 
     /** Whether additional properties are forbidden. */
@@ -265,17 +245,23 @@ final class Schema {
     }
 
     Set<String> required() {
-        var required = new LinkedHashSet<String>();
-        collect(
-                new HashSet<>(),
-                part -> part.at("required").items().forEach(each -> required.add(each.text())));
-        return required;
+        return merged().stream()
+                .flatMap(part -> part.at("required").items().stream())
+                .map(Node::text)
+                .collect(Collectors.toSet());
     }
 
-    private void collect(Set<String> seen, Consumer<Node> use) {
+    /** The parts of its {@code allOf} at any depth, each once, and then the schema itself. */
+    private List<Node> merged() {
+        var merged = new ArrayList<Node>();
+        collect(new HashSet<>(), merged);
+        return merged;
+    }
+
+    private void collect(Set<String> seen, List<Node> merged) {
         if (seen.add(node.identity())) {
-            parts().forEach(part -> Schema.of(part).collect(seen, use));
-            use.accept(node);
+            parts().forEach(part -> of(part).collect(seen, merged));
+            merged.add(node);
         }
     }
 }

@@ -35,7 +35,7 @@ final class Schemas {
     private static final Set<String> VALUES =
             Set.of("example", "examples", "default", "enum", "const");
 
-    /** Parts whose members have names that the document chose. */
+    /** Objects whose keys the document chose, so a key {@code default} may name a schema. */
     private static final Set<String> OF_NAMES = Set.of("properties", "schemas", "definitions");
 
     private static final Method.Annotation OTHER_MEMBERS = new Method.Annotation("OtherMembers");
@@ -126,14 +126,10 @@ final class Schemas {
         var children = new LinkedHashMap<String, List<Node>>();
         for (var schema : schemas) {
             for (var part : schema.at("allOf").items()) {
-                if (part.at("$ref").exists()) {
-                    part.reached()
-                            .map(
-                                    each ->
-                                            children.computeIfAbsent(
-                                                    each.identity(), _ -> new ArrayList<>()))
-                            .ifPresent(each -> each.add(schema));
-                }
+                var parent =
+                        part.reached().filter(_ -> part.at("$ref").exists()).map(Node::identity);
+                parent.ifPresent(
+                        each -> children.computeIfAbsent(each, _ -> new ArrayList<>()).add(schema));
             }
         }
         return children;
@@ -391,37 +387,30 @@ final class Schemas {
         var inXml =
                 isXmlUsed ? XmlNames.of(schema.properties()) : Map.<String, Method.Annotation>of();
         var components = new ArrayList<Component>();
-        first(schema)
-                .forEach(
-                        (wireName, property) -> {
-                            if (tag != null && tag.member().equals(wireName)) {
-                                return;
-                            }
-                            var type =
-                                    withoutRepeats(property, partType(property, within, wireName));
-                            var limits = new ArrayList<>(constraints(property, type));
-                            Optional.ofNullable(inXml.get(wireName)).ifPresent(limits::add);
-                            if (!sent.contains(schema)) {
-                                limits.remove(Constraints.CLAMPED);
-                            }
-                            if (side == Side.SERVER) {
-                                limits.addAll(examples.of(property, schema, wireName, type));
-                            }
-                            boolean isRequired =
-                                    required.contains(wireName) && !isOneWay(property) && !hasGaps;
-                            if (!type.nullable() && (!isRequired || takesNull(type))) {
-                                limits.add(Component.OMIT_NULL);
-                            }
-                            components.add(
-                                    new Component(
-                                            Names.freeMember(Names.member(wireName), taken),
-                                            wireName,
-                                            isRequired ? type : type.orNull(),
-                                            limits,
-                                            property.reached()
-                                                    .map(each -> Schema.of(each).doc())
-                                                    .orElse("")));
-                        });
+        for (var each : first(schema).entrySet()) {
+            var wireName = each.getKey();
+            var property = each.getValue();
+            if (tag != null && tag.member().equals(wireName)) {
+                continue;
+            }
+            var type = withoutRepeats(property, partType(property, within, wireName));
+            var limits = new ArrayList<>(constraints(property, type));
+            Optional.ofNullable(inXml.get(wireName)).ifPresent(limits::add);
+            if (!sent.contains(schema)) {
+                limits.remove(Constraints.CLAMPED);
+            }
+            if (side == Side.SERVER) {
+                limits.addAll(examples.of(property, schema, wireName, type));
+            }
+            boolean isRequired = required.contains(wireName) && !isOneWay(property) && !hasGaps;
+            if (!type.nullable() && (!isRequired || takesNull(type))) {
+                limits.add(Component.OMIT_NULL);
+            }
+            var name = Names.freeMember(Names.member(wireName), taken);
+            var doc = property.reached().map(Schema::of).map(Schema::doc).orElse("");
+            components.add(
+                    new Component(name, wireName, isRequired ? type : type.orNull(), limits, doc));
+        }
         if (isTooLarge(schema)) {
             components.add(others(JavaType.ANYTHING, taken));
         } else {
@@ -496,7 +485,7 @@ final class Schemas {
                 || property.reached().filter(each -> each.isTrue(other)).isPresent();
     }
 
-    /** Whether a server reads null as an empty value. */
+    /** Whether a server would read null as an empty value, unless {@code OmitNull} forbids it. */
     private boolean takesNull(JavaType type) {
         var text = type.text();
         return side == Side.SERVER && (text.matches("(List|Set|Map)<.*") || text.equals("byte[]"));

@@ -13,7 +13,9 @@ import java.util.Set;
 /** A package or type in which types are declared, with the names that are taken. */
 final class Scope {
 
-    /** The names that generated sources import, which no generated type may have. */
+    /**
+     * Names of library types that no generated type may have; {@link SourceFile} qualifies others.
+     */
     private static final Set<String> OF_LIBRARIES =
             Set.of(
                     "BigDecimal",

@@ -1,7 +1,6 @@
 package io.doudou.openapi;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** The schemas that occur in requests. */
@@ -11,20 +10,14 @@ final class SentSchemas {
 
     /** Collects them from all operations of a document. */
     SentSchemas(Node root) {
-        for (var path : root.at("paths").members().values()) {
-            path.reached().ifPresent(this::addRequests);
-        }
+        root.at("paths").reachedMembers().forEach(this::addRequests);
     }
 
     private void addRequests(Node path) {
         add(path.at("parameters"));
-        for (var operation : path.members().values()) {
-            operation
-                    .reached()
-                    .ifPresent(
-                            each ->
-                                    List.of("parameters", "requestBody")
-                                            .forEach(part -> add(each.at(part))));
+        for (var operation : path.reachedMembers().toList()) {
+            add(operation.at("parameters"));
+            add(operation.at("requestBody"));
         }
     }
 

@@ -38,7 +38,7 @@ final class Servers {
     /**
      * The location of a server.
      *
-     * @param address without a path; empty for the host of the document
+     * @param address without a path; empty if the document names no host
      * @param path without a trailing slash
      */
     record Place(String address, String path) {}
@@ -56,8 +56,8 @@ final class Servers {
             return Optional.of(own.getFirst());
         }
         var all =
-                root.at("paths").members().values().stream()
-                        .flatMap(path -> path.reached().stream())
+                root.at("paths")
+                        .reachedMembers()
                         .flatMap(Servers::ofOperations)
                         .map(Node::items)
                         .toList();
@@ -67,8 +67,7 @@ final class Servers {
     }
 
     private static Stream<Node> ofOperations(Node path) {
-        return path.members().values().stream()
-                .flatMap(each -> each.reached().stream())
+        return path.reachedMembers()
                 .filter(each -> each.at("responses").exists())
                 .map(each -> nearest(path, each));
     }

@@ -344,18 +344,17 @@ final class SourceFile {
     /** Quotes a string as a Java literal. */
     static String quoted(String text) {
         var literal = new StringBuilder("\"");
-        text.chars()
-                .forEach(
-                        each -> {
-                            switch (each) {
-                                case '"' -> literal.append("\\\"");
-                                case '\\' -> literal.append("\\\\");
-                                case '\n' -> literal.append("\\n");
-                                case '\r' -> literal.append("\\r");
-                                case '\t' -> literal.append("\\t");
-                                default -> literal.append((char) each);
-                            }
-                        });
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            switch (each) {
+                case '"' -> literal.append("\\\"");
+                case '\\' -> literal.append("\\\\");
+                case '\n' -> literal.append("\\n");
+                case '\r' -> literal.append("\\r");
+                case '\t' -> literal.append("\\t");
+                default -> literal.append(each);
+            }
+        }
         return literal.append('"').toString();
     }
 }

@@ -20,7 +20,7 @@ final class Swagger2 {
     private static final String MULTIPART = "multipart/form-data";
     private static final String URLENCODED = "application/x-www-form-urlencoded";
 
-    /** What stands at a parameter itself, and in OpenAPI 3 in its schema. */
+    /** The members that belong to the parameter itself; OpenAPI 3 has all others in its schema. */
     private static final Set<String> OF_PARAMETER =
             Set.of("name", "in", "required", "description", "collectionFormat", "allowEmptyValue");
 
@@ -100,15 +100,11 @@ final class Swagger2 {
             upgraded.put("requestBody", body(body, types(operation, "consumes")));
         }
         var responses = new LinkedHashMap<String, @Nullable Object>();
-        map(operation.get("responses"))
-                .forEach(
-                        (status, response) ->
-                                responses.put(
-                                        status,
-                                        response(
-                                                status,
-                                                definition(map(response)),
-                                                types(operation, "produces"))));
+        var produces = types(operation, "produces");
+        for (var each : map(operation.get("responses")).entrySet()) {
+            var response = definition(map(each.getValue()));
+            responses.put(each.getKey(), response(each.getKey(), response, produces));
+        }
         upgraded.put("responses", responses);
         if (root.containsKey("produces")) {
             upgraded.putIfAbsent("produces", root.get("produces"));
@@ -172,13 +168,8 @@ final class Swagger2 {
         if (old.containsKey("$ref")) {
             return old;
         }
-        var parameter = new LinkedHashMap<String, @Nullable Object>();
-        old.forEach(
-                (name, value) -> {
-                    if (OF_PARAMETER.contains(name)) {
-                        parameter.put(name, value);
-                    }
-                });
+        var parameter = new LinkedHashMap<String, @Nullable Object>(old);
+        parameter.keySet().retainAll(OF_PARAMETER);
         parameter.put("schema", schema(old));
         parameter.putAll(encoding(old));
         return parameter;
@@ -305,7 +296,7 @@ final class Swagger2 {
         return Boolean.TRUE.equals(part.get(name));
     }
 
-    @SuppressWarnings("unchecked") // TreeReader makes keys texts
+    @SuppressWarnings("unchecked") // TreeReader converts all keys to strings
     private static Map<String, @Nullable Object> map(@Nullable Object value) {
         return value instanceof Map<?, ?> ? (Map<String, @Nullable Object>) value : Map.of();
     }

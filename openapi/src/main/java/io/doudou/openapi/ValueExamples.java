@@ -2,8 +2,6 @@ package io.doudou.openapi;
 
 import io.doudou.openapi.Method.Annotation;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +25,8 @@ final class ValueExamples {
     private final Map<String, Node> ofResponses = new HashMap<>();
 
     /** Stores the example next to a schema; the example of an array is used for its element. */
-    void add(Node schema, @Nullable Node media) {
-        if (media == null || !schema.exists()) {
+    void add(Node schema, Node media) {
+        if (!schema.exists()) {
             return;
         }
         var named = media.at("examples").members().values().stream().findFirst();

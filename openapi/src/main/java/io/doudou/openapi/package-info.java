@@ -1,6 +1,6 @@
 /**
  * Reads an OpenAPI document, version 2.0, 3.0 or 3.1, and writes a service interface with its
- * records, enums and sealed interfaces, as people would.
+ * records, enums and sealed interfaces, in the style of hand-written code.
  *
  * <p>{@code Documents} and {@code Node} read the files and follow references; {@code Schemas} and
  * {@code Operations} decide what becomes of each part; {@code SourceFile} writes it. Sees nothing
