@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** A real shell that changes the arguments or environment of some programs. */
-final class ChangedShell implements Shell {
+class ChangedShell implements Shell {
 
     private final Shell system = Shell.system();
     private final UnaryOperator<Program> change;

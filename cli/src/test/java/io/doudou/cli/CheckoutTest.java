@@ -2,6 +2,10 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.cli.project.FileTree;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -9,7 +13,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,15 +70,9 @@ class CheckoutTest {
 
     private void copySources() throws IOException {
         packEcho(checkout.resolve("cli/target/doudou-cli.jar"));
-        for (var part : List.of("bom/pom.xml", "cli/src/main")) {
-            try (var files = Files.walk(SOURCE.resolve(part))) {
-                for (var file : files.filter(Files::isRegularFile).toList()) {
-                    var copy = checkout.resolve(SOURCE.relativize(file).toString());
-                    Files.createDirectories(copy.getParent());
-                    Files.copy(file, copy);
-                }
-            }
-        }
+        FileTree.write(
+                checkout.resolve("bom/pom.xml"), Files.readAllBytes(SOURCE.resolve("bom/pom.xml")));
+        FileTree.copy(SOURCE.resolve("cli/src/main"), checkout.resolve("cli/src/main"));
     }
 
     @Test
@@ -117,23 +114,9 @@ class CheckoutTest {
         environment.put("PATH", folder.resolve("bin") + ":" + environment.get("PATH"));
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("LC_ALL", "C");
-        var output = folder.resolve("output").toFile();
-        assertThat(
-                        builder.directory(folder.toFile())
-                                .redirectErrorStream(true)
-                                .redirectOutput(output)
-                                .start()
-                                .waitFor())
-                .as(() -> read(output.toPath()))
-                .isZero();
-        return read(output.toPath());
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        var process = builder.directory(folder.toFile()).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 }

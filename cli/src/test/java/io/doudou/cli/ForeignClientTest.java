@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** {@code svc http client} writes the interface of a service that has an OpenAPI document. */
@@ -50,6 +53,7 @@ class ForeignClientTest {
     @TempDir private Path folder;
     private Path project;
     private int status;
+    @AutoClose private AutoCloseable server = () -> {};
 
     @BeforeEach
     void aProjectWithADocument() throws IOException {
@@ -60,7 +64,7 @@ class ForeignClientTest {
 
     @Test
     void theInterfaceStandsBesideTheMainClassAndTheNextStepsAreShown() throws IOException {
-        var printed = doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
+        var printed = client("my parcels.yaml");
         assertThat(printed)
                 .contains("  wrote " + SERVICE + "\n")
                 .contains("  ParcelServiceClient.of(application.client(\"client\"))")
@@ -74,30 +78,28 @@ class ForeignClientTest {
 
     @Test
     void theSameDocumentAgainTouchesNothing() {
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "my parcels.yaml"))
-                .contains("  kept  " + SERVICE + " (up to date)\n");
+        client("my parcels.yaml");
+        assertThat(client("my parcels.yaml")).contains("  kept  " + SERVICE + " (up to date)\n");
     }
 
     @Test
     void aChangedDocumentTouchesWhatChangedAndSaysWhatBreaksCallers() throws IOException {
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
+        client("my parcels.yaml");
         var changed =
                 DOCUMENT.replace("schema: {type: string}}", "schema: {type: integer}}")
                         .replace("[integer, \"null\"]", "string");
         Files.writeString(project.resolve("my parcels.yaml"), changed);
 
-        var checked = doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "--check");
+        var checked = client("my parcels.yaml", "--check");
 
         assertThat(status).isEqualTo(1);
         assertThat(checked)
                 .contains("ParcelService.getParcel is String now, and was long")
                 .contains("ParcelService.getParcel takes (long id) now, and took (String id)")
                 .doesNotContain("wrote");
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
+        client("my parcels.yaml");
         assertThat(status).isZero();
-        assertThat(doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "--check"))
-                .doesNotContain("callers");
+        assertThat(client("my parcels.yaml", "--check")).doesNotContain("callers");
         assertThat(status).isZero();
     }
 
@@ -118,8 +120,8 @@ class ForeignClientTest {
                 """;
         var client = project.resolve(SERVICE).getParent();
         Files.writeString(project.resolve("pets.yaml"), pets);
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
-        doudou(project, "svc", "http", "client", "-f", "pets.yaml");
+        client("my parcels.yaml");
+        client("pets.yaml");
         Files.writeString(
                 client.resolve("Mine.java"), "package shop.service.client; class Mine {}");
         Files.writeString(
@@ -127,15 +129,13 @@ class ForeignClientTest {
                 pets.replace("{$ref: \"#/components/schemas/Dog\"},", "")
                         .replace("water: {type: integer}", "water: {type: string}"));
 
-        assertThat(doudou(project, "svc", "http", "client", "-f", "pets.yaml", "--check"))
-                .contains("Dog is gone");
+        assertThat(client("pets.yaml", "--check")).contains("Dog is gone");
         assertThat(client.resolve("Dog.java")).exists();
-        assertThat(doudou(project, "svc", "http", "client", "-f", "pets.yaml"))
+        assertThat(client("pets.yaml"))
                 .contains("/Cat.java (up to date)")
                 .containsPattern("wrote .*/Fish.java")
                 .containsPattern("deleted .*/Dog.java");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "pets.yaml", "--check"))
-                .doesNotContain("gone");
+        assertThat(client("pets.yaml", "--check")).doesNotContain("gone");
 
         assertThat(status).isZero();
         assertThat(client.resolve("Dog.java")).doesNotExist();
@@ -149,31 +149,31 @@ class ForeignClientTest {
         Files.createDirectories(own.getParent());
         Files.writeString(own, "package shop.service.client; interface ParcelService {}");
 
-        assertThat(doudou(project, "svc", "http", "client", "-f", "my parcels.yaml"))
+        assertThat(client("my parcels.yaml"))
                 .contains("these classes are yours")
                 .contains("choose another package with -p")
                 .contains(SERVICE);
 
         assertThat(status).isEqualTo(1);
         assertThat(own).hasContent("package shop.service.client; interface ParcelService {}");
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "-p", "shop.parcels");
+        client("my parcels.yaml", "-p", "shop.parcels");
         assertThat(status).isZero();
     }
 
     @Test
     void typesOfAnotherDocumentAreNotWrittenOver() throws IOException {
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
+        client("my parcels.yaml");
         var first = Files.readString(project.resolve(SERVICE));
         Files.writeString(project.resolve("other.yaml"), DOCUMENT.replace("getParcel", "track"));
 
-        assertThat(doudou(project, "svc", "http", "client", "-f", "other.yaml"))
+        assertThat(client("other.yaml"))
                 .contains("these types are of another document")
                 .contains("choose another package with -p", "--replace")
                 .contains(SERVICE + " is from my parcels.yaml");
 
         assertThat(status).isEqualTo(1);
         assertThat(project.resolve(SERVICE)).hasContent(first);
-        doudou(project, "svc", "http", "client", "-f", "other.yaml", "-p", "shop.other");
+        client("other.yaml", "-p", "shop.other");
         assertThat(status).isZero();
     }
 
@@ -182,11 +182,10 @@ class ForeignClientTest {
         var box = DOCUMENT.replace("{type: [integer, \"null\"]}", "{$ref: box.yaml}");
         Files.writeString(project.resolve("box.yaml"), "properties: {width: {type: integer}}");
         Files.writeString(project.resolve("old.yaml"), box);
-        doudou(project, "svc", "http", "client", "-f", "old.yaml");
+        client("old.yaml");
 
-        assertThat(doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "--check"))
-                .contains("ParcelService.getParcel is");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "--replace"))
+        assertThat(client("my parcels.yaml", "--check")).contains("ParcelService.getParcel is");
+        assertThat(client("my parcels.yaml", "--replace"))
                 .contains("  wrote " + SERVICE, "Box is gone")
                 .containsPattern("deleted .*/Box.java");
         assertThat(status).isZero();
@@ -197,9 +196,9 @@ class ForeignClientTest {
         var letters = DOCUMENT.replace("Parcels", "Letters").replace("[parcel]", "[letter]");
         Files.writeString(Files.createDirectory(folder.resolve("a")).resolve("api.yaml"), DOCUMENT);
         Files.writeString(Files.createDirectory(folder.resolve("b")).resolve("api.yaml"), letters);
-        doudou(project, "svc", "http", "client", "-f", "../a/api.yaml");
+        client("../a/api.yaml");
 
-        assertThat(doudou(project, "svc", "http", "client", "-f", "../b/api.yaml"))
+        assertThat(client("../b/api.yaml"))
                 .contains("LetterService.java")
                 .doesNotContain("deleted");
         assertThat(project.resolve(SERVICE)).content().contains("from api.yaml (Parcels)\n");
@@ -208,40 +207,24 @@ class ForeignClientTest {
     @Test
     void filesWithTheFirstLineOfEarlierVersionsBelongToTheirDocument() throws IOException {
         Files.writeString(folder.resolve("api.yaml"), DOCUMENT);
-        doudou(project, "svc", "http", "client", "-f", "../api.yaml");
+        client("../api.yaml");
         var file = project.resolve(SERVICE);
         Files.writeString(file, Files.readString(file).replace("api.yaml (Parcels)", "api.yaml"));
 
-        doudou(project, "svc", "http", "client", "-f", "../api.yaml");
+        client("../api.yaml");
 
         assertThat(status).isZero();
     }
 
     @Test
     void aNewKeyInTheAddressMeansTheSameDocumentAndAnotherGroupDoesNot() throws IOException {
-        var server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> respond(exchange, Map.of("/docs", DOCUMENT)));
-        server.start();
-        try {
-            var address = "http://127.0.0.1:" + server.getAddress().getPort() + "/docs?group=";
-            doudou(project, "svc", "http", "client", "-f", address + "a&api_key=1&sig=1");
+        var address = serve(Map.of("/docs", DOCUMENT)) + "/docs?group=";
+        client(address + "a&api_key=1&sig=1");
 
-            assertThat(
-                            doudou(
-                                    project,
-                                    "svc",
-                                    "http",
-                                    "client",
-                                    "-f",
-                                    address + "a&api_key=2&sig=2"))
-                    .contains("  kept  " + SERVICE)
-                    .doesNotContain("wrote");
-            assertThat(doudou(project, "svc", "http", "client", "-f", address + "b&api_key=2"))
-                    .contains("these types are of another document");
-        } finally {
-            server.stop(0);
-        }
+        assertThat(client(address + "a&api_key=2&sig=2"))
+                .contains("  kept  " + SERVICE)
+                .doesNotContain("wrote");
+        assertThat(client(address + "b&api_key=2")).contains("these types are of another document");
     }
 
     @Test
@@ -263,16 +246,7 @@ class ForeignClientTest {
 
     @Test
     void settingsHaveTheNamesThatProgramsRead() throws IOException {
-        assertThat(
-                        doudou(
-                                project,
-                                "svc",
-                                "http",
-                                "client",
-                                "-f",
-                                "my parcels.yaml",
-                                "-e",
-                                "my-api"))
+        assertThat(client("my parcels.yaml", "-e", "my-api"))
                 .contains("application.client(\"my-api\")")
                 .contains("  MY_API=https://parcels.example\n", "  MY_API_LOGIN=header");
         assertThat(project.resolve(".env.example"))
@@ -282,8 +256,7 @@ class ForeignClientTest {
 
     @Test
     void aDocumentIsReadFromItsServerWithTheFilesBesideIt() throws IOException {
-        var server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
         var files =
                 Map.of(
                         "/docs/parcels.yaml",
@@ -292,39 +265,32 @@ class ForeignClientTest {
                                         "[integer, \"null\"]}", "array, items: {$ref: size.yaml}}"),
                         "/docs/size.yaml",
                         "type: object\nproperties: {width: {type: integer}}\n");
-        server.createContext("/", exchange -> respond(exchange, files));
-        server.start();
-        try {
-            var address = "http://127.0.0.1:" + server.getAddress().getPort();
-            var document = address + "/docs/parcels.yaml?key=s3cret";
-            var command =
-                    new String[] {
-                        "svc",
-                        "http",
-                        "client",
-                        "-f",
-                        document,
-                        "-p",
-                        "post.parcels",
-                        "-e",
-                        "postal"
-                    };
-            assertThat(doudou(project, command))
-                    .contains("application.client(\"postal\")")
-                    .contains("  POSTAL=" + address + "\n")
-                    .doesNotContain("s3cret");
-            var written = project.resolve("service/src/main/java/post/parcels");
-            assertThat(written.resolve("Size.java")).exists();
-            assertThat(Files.readString(written.resolve("ParcelService.java")))
-                    .contains("from " + address + "/docs/parcels.yaml?")
-                    .contains("@Path(\"/v2\")")
-                    .doesNotContain("s3cret");
-            assertThat(doudou(project, command)).doesNotContain("wrote");
-            assertThat(doudou(project, "svc", "http", "client", "-f", address + "/none.yaml"))
-                    .contains(address + "/none.yaml responds with status 404");
-        } finally {
-            server.stop(0);
-        }
+        var address = serve(files);
+        var document = address + "/docs/parcels.yaml?key=s3cret";
+        var options = new String[] {"-p", "post.parcels", "-e", "postal"};
+        assertThat(client(document, options))
+                .contains("application.client(\"postal\")")
+                .contains("  POSTAL=" + address + "\n")
+                .doesNotContain("s3cret");
+        var written = project.resolve("service/src/main/java/post/parcels");
+        assertThat(written.resolve("Size.java")).exists();
+        assertThat(Files.readString(written.resolve("ParcelService.java")))
+                .contains("from " + address + "/docs/parcels.yaml?")
+                .contains("@Path(\"/v2\")")
+                .doesNotContain("s3cret");
+        assertThat(client(document, options)).doesNotContain("wrote");
+        assertThat(client(address + "/none.yaml"))
+                .contains(address + "/none.yaml responds with status 404");
+    }
+
+    /** Starts a server with these files by their paths, and returns its address. */
+    private String serve(Map<String, String> files) throws IOException {
+        var started =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        started.createContext("/", exchange -> respond(exchange, files));
+        started.start();
+        server = () -> started.stop(0);
+        return "http://127.0.0.1:" + started.getAddress().getPort();
     }
 
     private static void respond(HttpExchange exchange, Map<String, String> files)
@@ -340,7 +306,7 @@ class ForeignClientTest {
 
     @Test
     void settingsAreListedWithWhatTheServiceKnowsItsCallersBy() throws IOException {
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "-e", "parcels");
+        client("my parcels.yaml", "-e", "parcels");
         assertThat(Files.readString(project.resolve(".env.example")))
                 .endsWith(
                         "PARCELS=https://parcels.example\n# PARCELS_LOGIN=header X-Api-Key KEY\n");
@@ -353,18 +319,9 @@ class ForeignClientTest {
                         "    get:\n",
                         "    get:\n"
                             + "      servers: [{url: \"https://photos.parcels.example/v2\"}]\n");
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml", "-e", "parcels");
+        client("my parcels.yaml", "-e", "parcels");
         Files.writeString(project.resolve("my parcels.yaml"), photos);
-        assertThat(
-                        doudou(
-                                project,
-                                "svc",
-                                "http",
-                                "client",
-                                "-f",
-                                "my parcels.yaml",
-                                "-e",
-                                "parcels"))
+        assertThat(client("my parcels.yaml", "-e", "parcels"))
                 .contains("  PARCELS_PHOTOS=https://photos.parcels.example\n");
         assertThat(Files.readString(project.resolve(".env.example")))
                 .endsWith(
@@ -378,13 +335,13 @@ class ForeignClientTest {
 
     @Test
     void aServiceThatIsOnlyCalledNeedsNoImplementation() {
-        doudou(project, "svc", "http", "client", "-f", "my parcels.yaml");
+        client("my parcels.yaml");
         assertThat(doudou(project, "svc", "http")).contains("every method is implemented");
     }
 
     @Test
     void aProjectOfADocumentRespondsWithExamplesAtOnce() throws IOException {
-        var printed = doudou(project, "svc", "init", "mock", "--from", "my parcels.yaml");
+        var printed = mock("my parcels.yaml");
         assertThat(printed)
                 .contains("  added getParcel to src/main/java/mock/ParcelServiceImpl.java");
         var mock = project.resolve("mock/src/main/java/mock");
@@ -414,7 +371,7 @@ class ForeignClientTest {
                     name: {type: http, scheme: basic}
                     session: {type: apiKey, in: cookie, name: session}
                 """);
-        doudou(project, "svc", "init", "mock", "--from", "logins.yaml");
+        mock("logins.yaml");
         assertThat(Files.readString(project.resolve("mock/.env")))
                 .contains("\nGDD_LOGIN_API_KEY_IN=bearer, cookie session\n")
                 .contains("\nGDD_LOGIN_PASSWORDS=example:example-key\n");
@@ -467,7 +424,7 @@ class ForeignClientTest {
                       required: [car]
                       properties: {car: {$ref: "#/components/schemas/Car"}}
                 """);
-        doudou(project, "svc", "init", "mock", "--from", "cars.yaml");
+        mock("cars.yaml");
         assertThat(
                         Files.readString(
                                 project.resolve("mock/src/main/java/mock/CarsServiceImpl.java")))
@@ -512,7 +469,7 @@ class ForeignClientTest {
                       email: {type: string}, source: {oneOf: [{type: string}, {type: integer}]}}}
                     gone: {type: object, required: [deleted], properties: {deleted: {type: boolean}}}
                 """);
-        doudou(project, "svc", "init", "mock", "--from", "shop.yaml");
+        mock("shop.yaml");
         var folder = project.resolve("mock/src/main/java/mock");
         assertThat(Files.readString(folder.resolve("CustomersServiceImpl.java")))
                 .contains("id -> new Customer(id, \"ada@example.com\", \"example source\")")
@@ -553,7 +510,7 @@ class ForeignClientTest {
                         seats: {type: integer, format: int32, maximum: 7}
                         maker: {type: string, example: "Daimler \\"1900\\""}
                 """);
-        doudou(project, "svc", "init", "mock", "--from", "cars.yaml");
+        mock("cars.yaml");
         assertThat(Files.readString(project.resolve("mock/src/main/java/mock/CarServiceImpl.java")))
                 .contains("new Car(12L, \"mauve\", 1, \"Daimler \\\"1900\\\"\")");
     }
@@ -574,7 +531,7 @@ class ForeignClientTest {
                       tags: [car]
                       responses: {"200": {content: {application/x-ndjson: {schema: {type: integer}}}}}
                 """);
-        doudou(project, "svc", "init", "mock", "--from", "cars.yaml");
+        mock("cars.yaml");
         assertThat(Files.readString(project.resolve("mock/src/main/java/mock/CarServiceImpl.java")))
                 .contains("return new ByteArrayInputStream(\"An example.\".getBytes(")
                 .contains("return Source.of(List.of(1L));");
@@ -583,10 +540,10 @@ class ForeignClientTest {
     @Test
     void whatIsNoDocumentIsNamed() throws IOException {
         Files.writeString(project.resolve("notes.txt"), "Call the office.");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "notes.txt"))
+        assertThat(client("notes.txt"))
                 .contains("notes.txt is no OpenAPI document: it has no paths");
         assertThat(status).isEqualTo(1);
-        assertThat(doudou(project, "svc", "http", "client", "-f", "none.yaml"))
+        assertThat(client("none.yaml"))
                 .contains("there is no file " + project.resolve("none.yaml"));
     }
 
@@ -596,20 +553,28 @@ class ForeignClientTest {
         Files.writeString(
                 file,
                 "openapi: 3.0.3\npaths: {/a: {head: {responses: {'204': {description: None.}}}}}");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "calls.yaml"))
+        assertThat(client("calls.yaml"))
                 .contains("the document has no operations", "/a.head is left out: the verb");
-        assertThat(doudou(project, "svc", "init", "mock", "--from", "calls.yaml"))
-                .contains("the document has no operations");
+        assertThat(mock("calls.yaml")).contains("the document has no operations");
         Files.writeString(
                 file,
                 "openapi: 3.1.0\n"
                         + "webhooks: {pet.new: {post: {responses: {'204': {description: Ok.}}}}}");
-        assertThat(doudou(project, "svc", "http", "client", "-f", "calls.yaml"))
-                .contains("calls.yaml has only webhooks");
+        assertThat(client("calls.yaml")).contains("calls.yaml has only webhooks");
         assertThat(status).isEqualTo(1);
-        doudou(project, "svc", "init", "mock", "--from", "calls.yaml");
+        mock("calls.yaml");
         assertThat(Files.readString(project.resolve("mock/src/main/java/mock/PetNewService.java")))
                 .contains("@Post(\"/pet.new\")");
+    }
+
+    private String client(String document, String... options) {
+        var words = new ArrayList<>(List.of("svc", "http", "client", "-f", document));
+        words.addAll(List.of(options));
+        return doudou(project, words.toArray(String[]::new));
+    }
+
+    private String mock(String document) {
+        return doudou(project, "svc", "init", "mock", "--from", document);
     }
 
     private String doudou(Path in, String... arguments) {

@@ -6,7 +6,7 @@ import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.shell.Program;
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,7 @@ class KubectlTest {
 
     @TempDir private Path folder;
 
-    private ClusterStandIn cluster;
+    @AutoClose private ClusterStandIn cluster;
 
     @BeforeEach
     void prepare() throws IOException {
@@ -33,11 +33,6 @@ class KubectlTest {
                 folder.resolve(".env"),
                 "GDD_SERVICE_NAME=usersvc\nGDD_MODE=micro\nGDD_MANAGE_PASS=secret\n");
         Manifests.write(folder, "usersvc", "registry.example/usersvc:v1");
-    }
-
-    @AfterEach
-    void end() {
-        cluster.close();
     }
 
     @Test

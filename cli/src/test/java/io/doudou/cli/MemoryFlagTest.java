@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,7 @@ class MemoryFlagTest {
     void everyWayToStartANewProjectEndsAProgramThatHasNoMemoryLeft(@TempDir Path folder)
             throws IOException {
         for (var file : new Skeleton(Names.of("shop", Optional.empty()), "1").files()) {
-            var path = folder.resolve(file.path());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.content());
+            FileTree.write(folder.resolve(file.path()), file.content());
         }
         assertThat(folder.resolve("Dockerfile")).content().contains("\"" + FLAG + "\"");
         var service = Service.of(Project.around(folder), Map.of());

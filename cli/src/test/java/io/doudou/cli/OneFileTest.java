@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.doudou.cli.project.CompiledFile;
 import io.doudou.cli.project.Failure;
@@ -10,32 +11,22 @@ import io.doudou.cli.project.GrownFile;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.SourceText;
 import io.doudou.cli.shell.Outcome;
-import io.doudou.cli.shell.Output;
 import io.doudou.cli.shell.Program;
-import io.doudou.cli.shell.Shell;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** The directives of a single-file program, and the errors for its missing parts. */
 class OneFileTest {
-
-    private static final List<Path> LIBRARIES =
-            Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                    .map(Path::of)
-                    .toList();
 
     private static final String INTERFACE =
             """
@@ -62,7 +53,7 @@ class OneFileTest {
 
     private CompiledFile compiled(String text) throws IOException {
         try (var javac = new Javac()) {
-            return CompiledFile.of(file(text), LIBRARIES, javac);
+            return CompiledFile.of(file(text), ProjectTests.LIBRARIES, javac);
         }
     }
 
@@ -90,7 +81,16 @@ class OneFileTest {
     }
 
     /** A fake Maven that reports a cached failed lookup unless it gets --update-snapshots. */
-    private record ForgetfulMaven(List<String> asked) implements Shell {
+    private static final class ForgetfulMaven extends ChangedShell {
+
+        private static final String CACHED =
+                ". This failure was cached and resolution is not reattempted until tomorrow";
+
+        private final List<String> asked = new ArrayList<>();
+
+        ForgetfulMaven() {
+            super(_ -> fail("only Maven is asked"));
+        }
 
         @Override
         public Outcome run(Program program) {
@@ -105,35 +105,12 @@ class OneFileTest {
                             "[ERROR] ",
                             "[ERROR] [Help 1] http://cwiki.apache.org/confluence"));
         }
-
-        @Override
-        public Output ask(Program program, String input) {
-            throw new AssertionError("only Maven is asked");
-        }
-
-        private static final String CACHED =
-                ". This failure was cached and resolution is not reattempted until tomorrow";
-
-        @Override
-        public Process start(Program program) {
-            throw new AssertionError("only Maven is asked");
-        }
-
-        @Override
-        public Process start(Program program, Path log) {
-            return start(program);
-        }
-
-        @Override
-        public Optional<Path> find(String name) {
-            return Optional.empty();
-        }
     }
 
     @Test
     void aLibraryThatWasMissingIsAskedForAgainAndThenNamed() throws IOException {
         var terminal = CommandRun.terminal(Writer.nullWriter());
-        var maven = new ForgetfulMaven(new ArrayList<>());
+        var maven = new ForgetfulMaven();
         var libraries = new FileLibraries(folder.resolve("cache"), "1");
         var file = file("//DEPS org.jsoup:jsoup:0");
         assertThatThrownBy(() -> libraries.of(file, maven, terminal))
@@ -144,7 +121,7 @@ class OneFileTest {
                                         .containsExactly(
                                                 "Failed to execute goal: org.jsoup:jsoup:jar:0 was"
                                                         + " not found"));
-        assertThat(maven.asked()).hasSize(2);
+        assertThat(maven.asked).hasSize(2);
     }
 
     @Test
@@ -230,12 +207,6 @@ class OneFileTest {
         assertThat(sources.getFirst().content())
                 .isEqualTo("package helloservice;\n\n/** Greets people. */\n" + INTERFACE);
         assertThat(sources.getLast().path()).isEqualTo("src/main/java/helloservice/Hello.java");
-        try (var javac = new Javac()) {
-            var texts =
-                    sources.stream()
-                            .map(it -> SourceText.of(Path.of("/" + it.path()), it.content()));
-            var compiled = javac.compile(texts.toList(), LIBRARIES, List.of(), List.of());
-            assertThat(compiled.messages()).isEmpty();
-        }
+        assertThat(ProjectTests.compile(sources).messages()).isEmpty();
     }
 }

@@ -1,9 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.shell.Outcome;
-import io.doudou.cli.shell.Output;
 import io.doudou.cli.shell.Program;
-import io.doudou.cli.shell.Shell;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,15 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The real programs of this machine, except for Maven, which returns the libraries of this test.
  */
-final class ProjectShell implements Shell {
+class ProjectShell extends ChangedShell {
 
-    private final Shell system = Shell.system();
+    ProjectShell() {
+        super(program -> program);
+    }
 
     @Override
     public Outcome run(Program program) {
@@ -29,7 +28,7 @@ final class ProjectShell implements Shell {
             listLibraries(program.folder());
             return new Outcome(0, List.of());
         }
-        return system.run(program);
+        return super.run(program);
     }
 
     /** Writes the files that Maven would write: the libraries of each module. */
@@ -54,25 +53,5 @@ final class ProjectShell implements Shell {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-    }
-
-    @Override
-    public Output ask(Program program, String input) {
-        return system.ask(program, input);
-    }
-
-    @Override
-    public Process start(Program program) {
-        return system.start(program);
-    }
-
-    @Override
-    public Process start(Program program, Path log) {
-        return system.start(program, log);
-    }
-
-    @Override
-    public Optional<Path> find(String name) {
-        return system.find(name);
     }
 }

@@ -2,7 +2,10 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.project.Compilation;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
+import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.project.SourceText;
 
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -15,15 +18,15 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Compiles a project of one module, and runs its tests in this process. */
 final class ProjectTests {
 
-    private static final List<Path> LIBRARIES =
+    static final List<Path> LIBRARIES =
             Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                     .map(Path::of)
                     .toList();
@@ -31,7 +34,7 @@ final class ProjectTests {
     private ProjectTests() {}
 
     static TestExecutionSummary run(Path project) throws IOException, ClassNotFoundException {
-        var urls = new URL[] {compile(project).toUri().toURL()};
+        var urls = new URL[] {classes(project).toUri().toURL()};
         try (var classes = new URLClassLoader(urls, ProjectTests.class.getClassLoader())) {
             var request = LauncherDiscoveryRequestBuilder.request();
             var tests = project.resolve("src/test/java");
@@ -46,24 +49,33 @@ final class ProjectTests {
         }
     }
 
-    private static Path compile(Path project) throws IOException {
-        var sources = sources(project.resolve("src")).stream().map(SourceText::read).toList();
-        var folder = project.resolve("target/classes");
+    /** Compiles the Java sources among these files, in memory. */
+    static Compilation compile(List<Skeleton.File> files) {
+        return compile(
+                files.stream()
+                        .filter(file -> file.path().endsWith(".java"))
+                        .map(file -> SourceText.of(Path.of("/" + file.path()), file.content())));
+    }
+
+    private static Compilation compile(Stream<SourceText> sources) {
         try (var javac = new Javac()) {
-            var compiled = javac.compile(sources, LIBRARIES, List.of(), List.of());
-            assertThat(compiled.errors()).isEmpty();
-            for (var each : compiled.classes().entrySet()) {
-                var file = folder.resolve(each.getKey());
-                Files.createDirectories(file.getParent());
-                Files.write(file, each.getValue());
-            }
+            return javac.compile(sources.toList(), LIBRARIES, List.of(), List.of());
+        }
+    }
+
+    private static Path classes(Path project) throws IOException {
+        var compiled = compile(sources(project.resolve("src")).stream().map(SourceText::read));
+        assertThat(compiled.errors()).isEmpty();
+        var folder = project.resolve("target/classes");
+        for (var each : compiled.classes().entrySet()) {
+            FileTree.write(folder.resolve(each.getKey()), each.getValue());
         }
         return folder;
     }
 
     private static List<Path> sources(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList();
-        }
+        return FileTree.files(folder).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .toList();
     }
 }

@@ -3,8 +3,7 @@ package io.doudou.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.SourceText;
+import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.table.RecordText;
 import io.doudou.data.schema.Catalog;
 import io.doudou.data.schema.Describer;
@@ -15,13 +14,10 @@ import io.doudou.testkit.DatabaseServer;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.File;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -143,18 +139,10 @@ class RecordsOfTablesTest {
     }
 
     private static Plan plan(Connection connection, String text) throws SQLException {
-        var libraries =
-                Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(Path::of)
-                        .toList();
-        try (var javac = new Javac()) {
-            var source = SourceText.of(Path.of("/shop/Sample.java"), text);
-            var compiled = javac.compile(List.of(source), libraries, List.of(), List.of());
-            assertThat(compiled.errors()).as(text).isEmpty();
-            var description =
-                    RecordDescription.parse(compiled.classes().get("shop/Sample.table.json"));
-            return new Planner(Catalog.of(connection), new Planner.Terms(false, Map.of()))
-                    .plan(List.of(description));
-        }
+        var compiled = ProjectTests.compile(List.of(new Skeleton.File("shop/Sample.java", text)));
+        assertThat(compiled.errors()).as(text).isEmpty();
+        var description = RecordDescription.parse(compiled.classes().get("shop/Sample.table.json"));
+        return new Planner(Catalog.of(connection), new Planner.Terms(false, Map.of()))
+                .plan(List.of(description));
     }
 }

@@ -7,7 +7,6 @@ import io.doudou.testkit.RequiredTool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,10 +57,6 @@ class SchemathesisTest {
                         .redirectOutput(report.toFile())
                         .start()
                         .waitFor();
-        assertThat(status).as(text(report)).isZero();
-    }
-
-    private static String text(Path report) throws IOException {
-        return Files.readString(report);
+        assertThat(status).as(Files.readString(report)).isZero();
     }
 }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** The seed node in a process of its own. */
@@ -51,15 +50,7 @@ class SeedNodeTest {
     }
 
     private static Process start(Path folder, int port) throws IOException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var builder =
-                new ProcessBuilder(
-                        List.of(
-                                java,
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Doudou.class.getName()));
+        var builder = WatchedProject.builder(folder);
         builder.environment()
                 .putAll(
                         Map.of(
@@ -68,7 +59,7 @@ class SeedNodeTest {
                                 "GDD_MEM_HOST", "127.0.0.1",
                                 "GDD_HOST", "127.0.0.1",
                                 "GDD_PORT", "0"));
-        return builder.directory(folder.toFile()).redirectErrorStream(true).start();
+        return builder.start();
     }
 
     private static String doudou(String... words) {

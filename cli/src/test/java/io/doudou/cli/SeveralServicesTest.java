@@ -3,9 +3,7 @@ package io.doudou.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.shell.Outcome;
-import io.doudou.cli.shell.Output;
 import io.doudou.cli.shell.Program;
-import io.doudou.cli.shell.Shell;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code svc run} in a repository in which each of several services has a folder. */
 class SeveralServicesTest {
@@ -142,38 +139,26 @@ class SeveralServicesTest {
     /**
      * Records the calls of Maven, and starts a program that ends at once in place of each service.
      */
-    private final class Recording implements Shell {
-
-        private final Shell projects = new ProjectShell();
+    private final class Recording extends ProjectShell {
 
         @Override
         public Outcome run(Program program) {
             ran.add(program);
             return maven.succeeded() || !program.words().getFirst().equals("mvn")
-                    ? projects.run(program)
+                    ? super.run(program)
                     : maven;
-        }
-
-        @Override
-        public Output ask(Program program, String input) {
-            return projects.ask(program, input);
         }
 
         @Override
         public Process start(Program program) {
             started.add(program);
             var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            return projects.start(Program.in(program.folder(), java, "-version"));
+            return super.start(Program.in(program.folder(), java, "-version"));
         }
 
         @Override
         public Process start(Program program, Path log) {
             return start(program);
-        }
-
-        @Override
-        public Optional<Path> find(String name) {
-            return projects.find(name);
         }
     }
 }

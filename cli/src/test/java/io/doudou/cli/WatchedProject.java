@@ -88,7 +88,8 @@ final class WatchedProject implements AutoCloseable {
         return new WatchedProject(file, builder);
     }
 
-    private static ProcessBuilder builder(Path folder, String... words) {
+    /** The command line in a process of its own, without the settings of this one. */
+    static ProcessBuilder builder(Path folder, String... words) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = Stream.of(java, "-XX:TieredStopAtLevel=1", "-cp");
         var program = Stream.of(System.getProperty("java.class.path"), Doudou.class.getName());

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.image.PublishedBase.Compression;
 import io.doudou.testkit.FreePort;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,22 +33,14 @@ class ImageMainTest {
 
     private static final int LIBRARY_BYTES = 400_000;
 
-    @TempDir private static Path servers;
-    private static RegistryServer registry;
+    @AutoClose private static RegistryServer registry;
 
     @TempDir private Path folder;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     @BeforeAll
     static void startRegistry() throws Exception {
-        registry = RegistryServer.start(servers);
-    }
-
-    @AfterAll
-    static void stopRegistry() throws Exception {
-        if (registry != null) {
-            registry.close();
-        }
+        registry = RegistryServer.start();
     }
 
     @BeforeEach

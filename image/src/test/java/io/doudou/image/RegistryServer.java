@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.ServerProcess;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,9 +16,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 
 /** A CNCF Distribution registry on a free port, with password authentication. */
 final class RegistryServer implements AutoCloseable {
@@ -26,23 +26,20 @@ final class RegistryServer implements AutoCloseable {
     static final String PASSWORD = "secret";
 
     private static final RequiredTool PROGRAM = RequiredTool.debian("docker-registry");
-    private static final int ATTEMPTS_MAX = 400;
 
     /** The password, as `htpasswd -B` writes it. */
     private static final String HASH =
             "$2b$04$rRHobz5FBtZdannnO/TUQO/RGZsR6bDu9Tmh5lTMA.vNlbKMFmJom";
 
-    private final int port;
-    private final Process process;
+    private final int port = FreePort.find();
+    private final ServerProcess process = new ServerProcess("registry");
 
-    private RegistryServer(int port, Process process) {
-        this.port = port;
-        this.process = process;
-    }
+    private RegistryServer() {}
 
-    static RegistryServer start(Path folder) throws IOException, InterruptedException {
+    static RegistryServer start() throws IOException {
         var program = PROGRAM.require();
-        var port = FreePort.find();
+        var server = new RegistryServer();
+        var folder = server.process.folder();
         var users = Files.writeString(folder.resolve("users"), USER + ":" + HASH + "\n");
         var configuration =
                 """
@@ -52,28 +49,18 @@ final class RegistryServer implements AutoCloseable {
                 http: {addr: "127.0.0.1:%d"}
                 auth: {htpasswd: {realm: test, path: "%s"}}
                 """
-                        .formatted(folder.resolve("data"), port, users);
+                        .formatted(folder.resolve("data"), server.port, users);
         var file = Files.writeString(folder.resolve("registry.yml"), configuration);
-        var process =
-                new ProcessBuilder(program.toString(), "serve", file.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("registry.log").toFile())
-                        .start();
-        var server = new RegistryServer(port, process);
-        server.awaitStart();
+        server.process.begin(List.of(program.toString(), "serve", file.toString()));
+        server.process.await(server::isListening);
         return server;
     }
 
-    private void awaitStart() throws IOException, InterruptedException {
-        for (var attempt = 1; ; attempt++) {
-            try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (IOException refused) {
-                if (attempt == ATTEMPTS_MAX || process.waitFor(50, TimeUnit.MILLISECONDS)) {
-                    close();
-                    throw refused;
-                }
-            }
+    private boolean isListening() {
+        try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (IOException refused) {
+            return false;
         }
     }
 
@@ -150,7 +137,6 @@ final class RegistryServer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
-        process.onExit().join();
+        process.close();
     }
 }

@@ -30,10 +30,10 @@ final class ShippedProject implements AutoCloseable {
     private final RegistryServer registry;
     private final CountingProxy way;
 
-    private ShippedProject(Path folder) throws IOException, InterruptedException {
+    private ShippedProject(Path folder) throws IOException {
         this.folder = folder;
         this.home = folder.resolve("shop");
-        this.registry = RegistryServer.start(folder);
+        this.registry = RegistryServer.start();
         this.way = new CountingProxy(registry.port());
     }
 

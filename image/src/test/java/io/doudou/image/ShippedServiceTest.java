@@ -3,6 +3,7 @@ package io.doudou.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.AfterAll;
@@ -68,8 +69,8 @@ class ShippedServiceTest {
     @Test
     void theSameSourcesGiveTheSameDigestAndAChangeSendsLittle() throws Exception {
         var digest = project.digest("first");
-        delete(project.home().resolve("target/shop/app"));
-        delete(project.home().resolve("target/shop/lib"));
+        FileTree.delete(project.home().resolve("target/shop/app"));
+        FileTree.delete(project.home().resolve("target/shop/lib"));
 
         project.push("again");
 
@@ -84,13 +85,5 @@ class ShippedServiceTest {
         assertThat(project.home().resolve("shop_deployment.yaml"))
                 .content()
                 .contains("shop:changed");
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.toList().reversed()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -26,7 +26,7 @@ class DocumentSourcesTest {
              "owner":{"kind":"person","name":"Ada"}}\
             """;
 
-    private CalledDocument document;
+    @AutoClose private CalledDocument document;
     private DocumentSources sources;
 
     @BeforeAll
@@ -44,11 +44,6 @@ class DocumentSourcesTest {
         document =
                 new CalledDocument(CalledDocument.resource("/shop/shop.yaml"), folder, responses);
         sources = document.sources();
-    }
-
-    @AfterAll
-    void stop() {
-        document.close();
     }
 
     @Test

@@ -2,10 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.app.Application;
-import io.doudou.http.ServiceClient;
 import io.doudou.openapi.DocumentSources.Detail;
-import io.doudou.option.Settings;
 import io.doudou.service.Download;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -97,35 +94,18 @@ class ExactTypesTest {
                         "200 application/json\n" + account,
                         "GET /statement",
                         "200 application/pdf\nPDF");
-        var sources = DocumentSources.toCallExactly(document, "bank");
-        var classes = Compiled.of(sources.files(), folder);
-        try (var server = new ForeignServer(responses);
-                var caller = caller(server)) {
-            assertThat(call(classes, caller, "AccountService", "getAccount"))
+        try (var bank =
+                new CalledDocument(document, folder, responses, Map.of(), Set.of(Detail.VALUES))) {
+            assertThat(bank.call("AccountService", "getAccount"))
                     .hasToString(
                             "Account[id=99999999999999999999, balance=0.10,"
                                     + " opened=2026-11-22T09:30+01:00, shares=18446744073709551615,"
                                     + " rate=1.5]");
-            try (var file = (Download) call(classes, caller, "StatementService", "getStatement")) {
+            try (var file = (Download) bank.call("StatementService", "getStatement")) {
                 assertThat(file.contentType()).isEqualTo("application/pdf");
                 assertThat(file.size()).hasValue(3);
                 assertThat(file.stream()).hasContent("PDF");
             }
         }
-    }
-
-    private Application caller(ForeignServer server) {
-        return Application.with(
-                Settings.load(new String[0], Map.of("BANK", server.address()), folder));
-    }
-
-    private static Object call(
-            ClassLoader classes, Application caller, String service, String method)
-            throws Exception {
-        var client =
-                classes.loadClass("bank." + service + "Client")
-                        .getMethod("of", ServiceClient.class)
-                        .invoke(null, caller.client("bank"));
-        return classes.loadClass("bank." + service).getMethod(method).invoke(client);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.service.Upload;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -112,7 +112,7 @@ class LooseDocumentTest {
     private static final String LAMP =
             "{\"colour\":\"-r\",\"level\":2,\"model\":\"c\",\"weight\":7,\"since\":\"May\"}";
 
-    private CalledDocument document;
+    @AutoClose private CalledDocument document;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -129,11 +129,6 @@ class LooseDocumentTest {
                                 "\"AQI=\"",
                                 "GET /things",
                                 "[{\"kind\":\"table\",\"legs\":\"4\"},{\"kind\":\"chair\",\"owner\":7}]"));
-    }
-
-    @AfterAll
-    void stop() {
-        document.close();
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -47,7 +47,7 @@ class ParameterStylesTest {
                     new Style("cookie", "", LIST, "\nCookie: a-b=1,2"),
                     new Style("cookie", "explode: false", LIST, "\nCookie: a-b=1,2"));
 
-    private CalledDocument document;
+    @AutoClose private CalledDocument document;
 
     /** A parameter in a document, a value, and what is behind the path of the request. */
     private record Style(String in, String style, Object value, String sent) {
@@ -79,11 +79,6 @@ class ParameterStylesTest {
         STYLES.forEach(each -> text.append(each.operation()));
         var file = Files.writeString(folder.resolve("styles.yaml"), text);
         document = new CalledDocument(file.toUri(), folder, Map.of());
-    }
-
-    @AfterAll
-    void stop() {
-        document.close();
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import io.doudou.fault.Fault;
 import io.doudou.service.Upload;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +27,7 @@ class RequestStylesTest {
 
     private static final String GOOD = "{\"id\":7,\"shape\":{\"width\":2},\"colour\":\"red\"}";
 
-    private CalledDocument document;
+    @AutoClose private CalledDocument document;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -50,11 +51,6 @@ class RequestStylesTest {
                                         + "data: [DONE]\n\n",
                                 "POST /v2/events",
                                 "200 application/jsonl\n{\"name\":\"a\"}\n{\"name\":\"b\"}\n"));
-    }
-
-    @AfterAll
-    void stop() {
-        document.close();
     }
 
     @Test
@@ -130,7 +126,7 @@ class RequestStylesTest {
 
     private static List<String> names(Object source) {
         try (var values = (Source<?>) source) {
-            var all = new java.util.ArrayList<String>();
+            var all = new ArrayList<String>();
             for (var each = values.next(); each != null; each = values.next()) {
                 all.add(each.toString().replaceAll(".*name=(\\w+).*", "$1"));
             }

@@ -7,7 +7,7 @@ import io.doudou.fault.Fault;
 import io.doudou.service.Upload;
 import io.doudou.stream.Source;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -28,7 +28,7 @@ class Swagger2Test {
 
     private static final String GOOD = "{\"id\":7,\"shape\":{\"width\":2},\"note\":null}";
 
-    private CalledDocument document;
+    @AutoClose private CalledDocument document;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException, URISyntaxException {
@@ -47,11 +47,6 @@ class Swagger2Test {
                                 "200 text/event-stream\ndata: {\"name\":\"a\"}\n\n",
                                 "POST /v2/events",
                                 "200 application/jsonl\n{\"name\":\"b\"}\n"));
-    }
-
-    @AfterAll
-    void stop() {
-        document.close();
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.doudou.cli.kube;
 
+import static io.doudou.testkit.Eventually.seen;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Skeleton;
 import io.doudou.kubernetes.KubernetesOptions;
@@ -67,9 +70,7 @@ class ControlPlaneTest {
         var names = Names.of("user-service", Optional.empty());
         var project = folder.resolve(names.project());
         for (var file : new Skeleton(names, "1", hasDatabase, Optional.empty()).files()) {
-            var target = project.resolve(file.path());
-            Files.createDirectories(target.getParent());
-            Files.writeString(target, file.content());
+            FileTree.write(project.resolve(file.path()), file.content());
         }
         return project;
     }
@@ -94,9 +95,7 @@ class ControlPlaneTest {
             assertThat(address).isEqualTo("http://10.1.0.1:6060");
 
             cluster.kubectl("-n", "shop", "delete", "pod", pods.getFirst(), "--wait=false");
-            while (!suspects(watch.next().orElseThrow()).equals(pods.subList(0, 1))) {
-                // Waits until the pod is reported as terminating.
-            }
+            seen(watch, services -> suspects(services).equals(pods.subList(0, 1)));
             end("shop", pods.getFirst());
             until(watch, pods.subList(1, 3));
         }
@@ -163,9 +162,7 @@ class ControlPlaneTest {
 
     /** Reads until the service has just these nodes. */
     private static void until(Watch watch, List<String> ids) throws InterruptedException {
-        while (!ids(watch.next().orElseThrow()).equals(ids)) {
-            // The next snapshot may have them.
-        }
+        seen(watch, services -> ids(services).equals(ids));
     }
 
     private static List<String> ids(List<Service> services) {

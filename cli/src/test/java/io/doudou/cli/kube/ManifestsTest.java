@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.cli.kube.Manifests.Change;
 import io.doudou.cli.kube.Manifests.Written;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Skeleton;
 import io.doudou.testkit.RequiredTool;
@@ -72,9 +73,7 @@ class ManifestsTest {
         var names = Names.of("user-service", Optional.empty());
         var project = folder.resolve(hasDatabase ? "with" : "without").resolve(names.project());
         for (var file : new Skeleton(names, "1", hasDatabase, Optional.empty()).files()) {
-            var target = project.resolve(file.path());
-            Files.createDirectories(target.getParent());
-            Files.writeString(target, file.content());
+            FileTree.write(project.resolve(file.path()), file.content());
         }
         return project;
     }

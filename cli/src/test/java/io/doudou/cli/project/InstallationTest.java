@@ -67,12 +67,10 @@ class InstallationTest {
     @Test
     void mavenFindsTheLibrariesOfTheReleaseAmongAllOthers() throws IOException {
         var name = "io/doudou/doudou-core/1.0/doudou-core-1.0.jar";
-        Files.createDirectories(home.resolve("repository").resolve(name).getParent());
-        Files.writeString(home.resolve("repository").resolve(name), "new");
+        FileTree.write(home.resolve("repository").resolve(name), "new");
         var maven = folder.resolve("maven");
         var old = maven.resolve(name);
-        Files.createDirectories(old.getParent());
-        Files.writeString(old, "of another build");
+        FileTree.write(old, "of another build");
         Files.writeString(
                 old.resolveSibling("_remote.repositories"), "doudou-core-1.0.jar>doudou=");
 
@@ -166,9 +164,8 @@ class InstallationTest {
         var root = Files.createTempDirectory(folder, "project");
         for (var file : skeleton()) {
             if (file.path().endsWith("pom.xml")) {
-                var path = root.resolve(file.path());
-                Files.createDirectories(path.getParent());
-                Files.writeString(path, file.content().replace(text, replacement));
+                FileTree.write(
+                        root.resolve(file.path()), file.content().replace(text, replacement));
             }
         }
         return Project.around(root);
