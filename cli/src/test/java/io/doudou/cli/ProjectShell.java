@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,6 +51,8 @@ class ProjectShell extends ChangedShell {
                 var list = module.resolve("target/doudou/libraries");
                 Files.createDirectories(list.getParent());
                 Files.write(list, own);
+                // The clock of the file system is coarse, and a list as old as a POM is outdated.
+                Files.setLastModifiedTime(list, FileTime.from(Instant.now()));
             }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);

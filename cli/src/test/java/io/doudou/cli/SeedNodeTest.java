@@ -26,9 +26,9 @@ class SeedNodeTest {
             var line = firstWith(output, "GDD_MEM_SEED=");
             assertThat(line).contains("GDD_MODE=micro", "GDD_MEM_SEED=127.0.0.1:" + port);
 
-            assertThat(doudou("cluster", "members", "--seed", "127.0.0.1:" + port))
+            assertThat(doudou("cluster", "members", "--seed", "127.0.0.1:" + port, "--timeout=30"))
                     .contains("seed", "up", "1 node: 1 up");
-            assertThat(doudou("cluster", "ping", "--seed", "127.0.0.1:" + port))
+            assertThat(doudou("cluster", "ping", "--seed", "127.0.0.1:" + port, "--timeout=30"))
                     .contains("UDP  3 of 3", "TCP  3 of 3");
 
             process.destroy();

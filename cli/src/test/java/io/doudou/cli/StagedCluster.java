@@ -6,9 +6,12 @@ import io.doudou.gossip.wire.Host;
 import io.doudou.gossip.wire.Key;
 import io.doudou.gossip.wire.KeyRing;
 import io.doudou.gossip.wire.Status;
+import io.doudou.testkit.ManualTicker;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster in transcripts: one simulated member with a list of several. The word SEED stands for
@@ -63,7 +66,23 @@ final class StagedCluster implements AutoCloseable {
         return dialect.host("127.0.0.1");
     }
 
-    /** Replaces SEED and PORT in a word of a command. */
+    /** A new clock for one command, which the member moves in place of a real timeout. */
+    ManualTicker newClock() {
+        var clock = new ManualTicker();
+        member.ifPresent(it -> it.moves(clock));
+        return clock;
+    }
+
+    /** The words of a command with the real address, and a timeout that no slow machine reaches. */
+    String[] real(String[] words) {
+        var all = new ArrayList<>(Stream.of(words).map(this::real).toList());
+        if (member.isPresent() && !all.contains("--timeout")) {
+            all.add("--timeout=60");
+        }
+        return all.toArray(String[]::new);
+    }
+
+    /** Replaces SEED in a word of a command. */
     String real(String word) {
         return member.map(it -> word.replace("SEED", it.address())).orElse(word);
     }

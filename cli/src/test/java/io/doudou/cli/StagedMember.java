@@ -20,6 +20,8 @@ import io.doudou.gossip.wire.StreamMessage;
 import io.doudou.gossip.wire.StreamReader;
 import io.doudou.gossip.wire.Versions;
 import io.doudou.gossip.wire.WireLimits;
+import io.doudou.testkit.FreePort;
+import io.doudou.testkit.ManualTicker;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -30,6 +32,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -48,13 +51,15 @@ final class StagedMember implements AutoCloseable {
     private final DatagramSocket packets;
     private final Thread serving;
     private final List<NodeState> table = new ArrayList<>();
+    private volatile ManualTicker clock = new ManualTicker();
+    private volatile boolean arePacketsBlocked;
 
     /**
      * @param name its node name; it also responds to pings without a name
      */
     StagedMember(Envelope envelope, String name) throws IOException {
         this.envelope = envelope;
-        this.streams = new ServerSocket(0, 50, HERE);
+        this.streams = new ServerSocket(FreePort.find(), 50, HERE);
         this.packets = new DatagramSocket(new InetSocketAddress(HERE, streams.getLocalPort()));
         this.serving = Thread.ofVirtual().start(() -> serve(name));
         Thread.ofVirtual().start(() -> answerPackets(name));
@@ -70,7 +75,14 @@ final class StagedMember implements AutoCloseable {
 
     /** Stops responding over UDP. */
     void blockPackets() {
-        packets.close();
+        arePacketsBlocked = true;
+    }
+
+    /**
+     * Sets the client's clock, by which the client times out when its UDP ping gets no response.
+     */
+    void moves(ManualTicker clock) {
+        this.clock = clock;
     }
 
     /** Sets an entry of the list. */
@@ -153,7 +165,7 @@ final class StagedMember implements AutoCloseable {
                 packet.setLength(packet.getData().length);
             }
         } catch (SocketException closed) {
-            // The test is over, or blocks packets.
+            // The test is over.
         } catch (IOException broken) {
             throw new AssertionError(broken);
         }
@@ -184,8 +196,14 @@ final class StagedMember implements AutoCloseable {
 
         @Override
         public void receive(PacketMessage message) {
-            if (message instanceof Ping ping && isMeant(ping, name)) {
-                var ack = codec.seal(new Ack(ping.sequence(), Bytes.NIL), Checksum.LEFT_OUT);
+            if (message instanceof Ping ping) {
+                var sequence = ping.sequence();
+                if (arePacketsBlocked || !isMeant(ping, name)) {
+                    // The client ignores the response to another ping, and then reads its clock.
+                    clock.advance(Duration.ofHours(1));
+                    sequence ^= 1;
+                }
+                var ack = codec.seal(new Ack(sequence, Bytes.NIL), Checksum.LEFT_OUT);
                 try {
                     packets.send(new DatagramPacket(ack, ack.length, packet.getSocketAddress()));
                 } catch (IOException gone) {

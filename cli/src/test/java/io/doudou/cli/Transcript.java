@@ -2,7 +2,6 @@ package io.doudou.cli;
 
 import io.doudou.data.DatabaseAddress;
 import io.doudou.option.Settings;
-import io.doudou.testkit.ManualTicker;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,8 +93,8 @@ final class Transcript implements AutoCloseable {
     }
 
     private void doudou(String... arguments) {
-        var words = Stream.of(arguments).map(cluster::real).toArray(String[]::new);
-        var ticker = new ManualTicker();
+        var words = cluster.real(arguments);
+        var ticker = cluster.newClock();
         var run = CommandRun.of(new ProjectShell(), folder, variables(), ticker, words);
         run.output()
                 .lines()

@@ -73,7 +73,15 @@ class WatchTest {
         var terminal = CommandRun.terminal(lines);
         var context = new CommandContext(terminal, Shell.system(), Path.of(""), Map.of(), ticker);
         var status =
-                new FutureTask<>(() -> Doudou.run(context, "cluster", "watch", "--seed", seed));
+                new FutureTask<>(
+                        () ->
+                                Doudou.run(
+                                        context,
+                                        "cluster",
+                                        "watch",
+                                        "--seed",
+                                        seed,
+                                        "--timeout=30"));
         return new Running(Thread.ofPlatform().daemon().start(status), status);
     }
 
