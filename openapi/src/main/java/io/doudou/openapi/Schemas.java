@@ -7,9 +7,9 @@ import io.doudou.openapi.Declaration.EnumType;
 import io.doudou.openapi.Declaration.RecordType;
 import io.doudou.openapi.DocumentSources.Detail;
 
-import org.jspecify.annotations.Nullable;
-
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,6 +58,10 @@ final class Schemas {
     private final boolean hasBigIntegers;
     private final boolean hasGaps;
     private final boolean isXmlUsed;
+
+    /** Named types that were met deep within others: references may form chains of any length. */
+    private final Deque<Runnable> postponed = new ArrayDeque<>();
+
     private int depth;
 
     /** The discriminator member, and its value for one record. */
@@ -91,7 +95,7 @@ final class Schemas {
         named.stream()
                 .flatMap(each -> each.reached().stream())
                 .filter(each -> isDeclared(Schema.of(each)))
-                .forEach(this::name);
+                .forEach(each -> name(each, outside));
         tagAll(root, new HashSet<>());
     }
 
@@ -135,14 +139,14 @@ final class Schemas {
         return children;
     }
 
-    private String name(Node schema) {
+    private String name(Node schema, Scope user) {
         var target = schema.target();
         return names.computeIfAbsent(
                 target.identity(),
                 _ -> {
                     var last = simple(target.name());
                     var name = Names.type(uses.getOrDefault(last, 0) == 1 ? last : target.name());
-                    return outside.name(name, name);
+                    return user.topLevelName(name, name);
                 });
     }
 
@@ -247,38 +251,54 @@ final class Schemas {
                     same.isPresent()
                             ? type(same.get(), scope, hint)
                             : isDeclared(schema)
-                                    ? declared(schema, isReference ? null : scope, hint)
+                                    ? declared(schema, isReference, scope, hint)
                                     : plain(schema, scope, hint);
             return schema.isNullable() || node.isTrue("nullable") ? type.orNull() : type;
         } finally {
+            while (depth == 1 && !postponed.isEmpty()) {
+                postponed.remove().run();
+            }
             depth--;
         }
     }
 
-    private JavaType declared(Schema schema, @Nullable Scope scope, String hint) {
-        var name = declaredName(schema, scope, hint);
+    private JavaType declared(Schema schema, boolean isReference, Scope scope, String hint) {
+        var name =
+                isReference || names.containsKey(schema.node().identity())
+                        ? named(schema, scope)
+                        : unnamed(schema, scope, hint);
         return schema.constants().isEmpty() ? JavaType.ofObject(name) : JavaType.of(name);
     }
 
-    private String declaredName(Schema schema, @Nullable Scope scope, String hint) {
-        var identity = schema.node().identity();
-        if (scope != null && !names.containsKey(identity)) {
-            // Records implement their sealed interfaces, so these are top-level types.
-            var home = isChoice(schema) ? outside : scope;
-            var known = home.known(identity);
-            if (known != null) {
-                return known;
+    private String named(Schema schema, Scope scope) {
+        var name = scope.use(name(schema.node(), scope));
+        if (written.add(schema.node().identity())) {
+            Runnable declaring = () -> outside.add(declaration(name, schema, outside));
+            if (depth < DEPTH_MAX / 2) {
+                declaring.run();
+            } else {
+                postponed.add(declaring);
             }
-            var wanted = Names.type(hint);
-            var name = home.name(wanted, wanted + "Data");
-            home.know(identity, name);
-            home.add(declaration(name, schema, home));
-            return name;
         }
-        var name = name(schema.node());
-        if (written.add(identity)) {
-            outside.add(declaration(name, schema, outside));
+        return name;
+    }
+
+    private String unnamed(Schema schema, Scope scope, String hint) {
+        // Records implement their sealed interfaces, so these are top-level types.
+        boolean isTopLevel = isChoice(schema);
+        var home = isTopLevel ? outside : scope;
+        var identity = schema.node().identity();
+        var known = home.known(identity);
+        if (known != null) {
+            return isTopLevel ? scope.use(known) : known;
         }
+        var wanted = Names.type(hint);
+        var name =
+                isTopLevel
+                        ? scope.topLevelName(wanted, wanted + "Data")
+                        : scope.name(wanted, wanted + "Data");
+        home.know(identity, name);
+        home.add(declaration(name, schema, home));
         return name;
     }
 

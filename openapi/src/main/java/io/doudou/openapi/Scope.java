@@ -66,29 +66,51 @@ final class Scope {
                     "Upload",
                     "Void");
 
+    private final @Nullable Scope around;
     private final Set<String> taken;
     private final Map<String, String> known = new HashMap<>();
     private final List<Declaration> declarations = new ArrayList<>();
 
     /** Creates a scope in which these names are reserved. */
-    private Scope(Set<String> taken) {
+    private Scope(@Nullable Scope around, Set<String> taken) {
+        this.around = around;
         this.taken = taken;
     }
 
     /** The scope of a package. */
     static Scope ofPackage() {
-        return new Scope(new HashSet<>());
+        return new Scope(null, new HashSet<>());
     }
 
     /** A nested scope, which may not reuse the names of enclosing scopes. */
     Scope within() {
-        return new Scope(new HashSet<>(taken));
+        return new Scope(this, new HashSet<>(taken));
     }
 
     /** Reserves a type name: the wanted one unless it is taken. */
     String name(String wanted, String otherwise) {
         var name = legal(wanted);
         return Names.free(isTaken(name) ? legal(otherwise) : name, taken);
+    }
+
+    /** As {@link #name}, for a top-level type that no nested type of this scope may hide. */
+    String topLevelName(String wanted, String otherwise) {
+        if (around == null) {
+            return name(wanted, otherwise);
+        }
+        var all = within();
+        for (Scope outer = around; outer != null; outer = outer.around) {
+            all.taken.addAll(outer.taken);
+        }
+        return use(all.name(wanted, otherwise));
+    }
+
+    /** Keeps later types here and in the enclosing scopes from hiding this top-level type. */
+    String use(String name) {
+        for (var scope = this; scope != null; scope = scope.around) {
+            scope.taken.add(name.toLowerCase(Locale.ROOT));
+        }
+        return name;
     }
 
     private boolean isTaken(String name) {
