@@ -179,12 +179,34 @@ final class Schemas {
         if (!schema.choices().isEmpty()) {
             var seen = new HashSet<String>();
             return schema.choices().stream()
+                    .map(Schemas::unwrapped)
                     .filter(each -> seen.add(each.target().identity()))
                     .toList();
         }
         return schema.node().at("discriminator").exists()
-                ? children.getOrDefault(schema.node().identity(), List.of())
+                ? descendants(schema.node(), new HashSet<>())
                 : List.of();
+    }
+
+    /** The reference in an alternative that only annotates it. */
+    private static Node unwrapped(Node alternative) {
+        return alternative.at("$ref").exists()
+                ? alternative
+                : Schema.of(alternative).same().orElse(alternative);
+    }
+
+    /** The schemas that extend one, also through others; a further discriminator has its own. */
+    private List<Node> descendants(Node parent, Set<String> seen) {
+        var all = new ArrayList<Node>();
+        for (var child : children.getOrDefault(parent.identity(), List.of())) {
+            if (seen.add(child.identity())) {
+                all.add(child);
+                if (!child.at("discriminator").exists()) {
+                    all.addAll(descendants(child, seen));
+                }
+            }
+        }
+        return all;
     }
 
     /** Stores the discriminator value of each record of a choice. */
@@ -219,8 +241,12 @@ final class Schemas {
         }
     }
 
-    /** The only value that a record allows for the member, or its name, as the standard says. */
+    /** The value in Azure's extension, else the only one that the record allows, else its name. */
     private static String ownTag(Node record, String member) {
+        var extension = record.target().at("x-ms-discriminator-value");
+        if (extension.exists()) {
+            return extension.text();
+        }
         var property = Schema.of(record).properties().get(member);
         var constants =
                 Optional.ofNullable(property)
@@ -357,7 +383,8 @@ final class Schemas {
         for (var each : records) {
             var title = each.text("title");
             var hint = title.isBlank() ? name + (types.size() + 1) : title;
-            types.add(type(each, around, hint).neverNull().text());
+            // Not by type(), which would take a child that adds nothing for its parent.
+            types.add(declared(Schema.of(each), each.at("$ref").exists(), around, hint).text());
         }
         return new ChoiceType(name, schema.doc(), discriminator(schema, records), types);
     }
