@@ -174,10 +174,22 @@ final class TreeReader {
     private static @Nullable Object plain(@Nullable Object value) {
         if (value instanceof Map<?, ?> members) {
             var texts = new LinkedHashMap<String, @Nullable Object>();
-            members.forEach((key, member) -> texts.put(String.valueOf(key), plain(member)));
+            members.forEach((key, member) -> put(texts, String.valueOf(key), plain(member)));
             return texts;
         }
         return value instanceof List<?> elements ? elements(elements) : value;
+    }
+
+    /** The key {@code <<} merges a map, or a list of them, without replacing any member. */
+    private static void put(
+            Map<String, @Nullable Object> members, String key, @Nullable Object value) {
+        if (key.equals("<<") && value instanceof List<?> maps) {
+            maps.forEach(each -> put(members, key, each));
+        } else if (key.equals("<<") && value instanceof Map<?, ?> merged) {
+            merged.forEach((name, member) -> members.putIfAbsent(String.valueOf(name), member));
+        } else {
+            members.put(key, value);
+        }
     }
 
     private static List<@Nullable Object> elements(List<?> elements) {
