@@ -3,6 +3,7 @@ package io.doudou.openapi;
 import io.doudou.openapi.Method.Annotation;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,10 @@ final class ValueExamples {
                         .map(each -> each.at("value"))
                         .orElse(media.at("example"));
         var target = schema.reached();
-        while (target.isPresent() && target.get().at("items").exists()) {
+        var seen = new HashSet<String>(); // A list may contain itself.
+        while (target.isPresent()
+                && target.get().at("items").exists()
+                && seen.add(target.get().identity())) {
             value = value.items().stream().findFirst().orElse(value);
             target = target.get().at("items").reached();
         }
