@@ -105,9 +105,11 @@ record Media(Kind kind, String name, String type, Node schema) {
         if (STREAMS.contains(type)) {
             return Kind.STREAM;
         }
-        if (type.endsWith("/json")
-                || type.endsWith("+json")
-                || (type.equals("*/*") && !isFile(schema))) {
+        if (type.endsWith("/json") || type.endsWith("+json")) {
+            // Swagger 2 documents name JSON once for all operations, also those with files.
+            return isBinary(schema) ? Kind.BINARY : Kind.JSON;
+        }
+        if (type.equals("*/*") && !isFile(schema)) {
             return Kind.JSON;
         }
         return switch (type) {
@@ -117,9 +119,13 @@ record Media(Kind kind, String name, String type, Node schema) {
         };
     }
 
+    private static boolean isBinary(Node schema) {
+        return schema.reached().filter(each -> each.text("format").equals("binary")).isPresent();
+    }
+
     private static boolean hasFile(Node schema) {
         return schema.reached().stream()
-                .flatMap(each -> Schema.of(each).properties().values().stream())
+                .flatMap(each -> Schema.of(each).fields().values().stream())
                 .anyMatch(Media::isFile);
     }
 
@@ -138,7 +144,7 @@ record Media(Kind kind, String name, String type, Node schema) {
     /** Whether it is a form without fields, which some documents have at every operation. */
     boolean hasNoFields() {
         return kind == Kind.FORM
-                && (!schema.exists() || Schema.of(schema).properties().isEmpty())
+                && (!schema.exists() || Schema.of(schema).fields().isEmpty())
                 && !schema.at("additionalProperties").isMap();
     }
 

@@ -485,8 +485,15 @@ final class Operations {
             if (isMultipart && media.kind() == Media.Kind.FORM) {
                 this.annotations.add(new Annotation("Multipart"));
             }
+            object.otherMembers()
+                    .filter(Node::isMap)
+                    .ifPresent(
+                            others ->
+                                    omissions.add(
+                                            others,
+                                            "is left out: the fields of a form need names"));
             var required = object.required();
-            for (var field : object.properties().entrySet()) {
+            for (var field : object.fields().entrySet()) {
                 var wireName = field.getKey();
                 var type = fieldType(Schema.withoutEmptyText(field.getValue()), wireName);
                 var name = Names.freeMember(Names.member(wireName), taken);

@@ -224,6 +224,13 @@ final class Schema {
         return properties;
     }
 
+    /** The fields of a form: its properties, and those of all its alternatives. */
+    Map<String, Node> fields() {
+        var fields = properties();
+        choices().forEach(each -> of(each).properties().forEach(fields::putIfAbsent));
+        return fields;
+    }
+
     private Map<String, Node> ownProperties() {
         var properties = new LinkedHashMap<String, Node>();
         merged().forEach(part -> properties.putAll(part.at("properties").members()));
