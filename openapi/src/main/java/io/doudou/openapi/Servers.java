@@ -27,6 +27,8 @@ final class Servers {
     /** Common beginnings of host names, which do not tell servers apart. */
     private static final Set<String> OF_ALL_HOSTS = Set.of("www", "api");
 
+    private static final String NO_ADDRESS = "is ignored: it is not an address";
+
     private final Node root;
     private final Omissions omissions;
     private final Place main;
@@ -46,7 +48,12 @@ final class Servers {
     Servers(Node root, Omissions omissions) {
         this.root = root;
         this.omissions = omissions;
-        this.main = first().flatMap(this::place).orElse(new Place("", ""));
+        var first = first();
+        var place = first.flatMap(this::place);
+        if (first.isPresent() && place.isEmpty()) {
+            omissions.add(first.get(), NO_ADDRESS);
+        }
+        this.main = place.orElse(new Place("", ""));
     }
 
     /** The main server; some documents name it only at each operation. */
@@ -98,7 +105,7 @@ final class Servers {
         nameSeveral(servers);
         var place = place(servers.items().getFirst());
         if (place.isEmpty()) {
-            omissions.add(servers, "is ignored: it is not an address");
+            omissions.add(servers, NO_ADDRESS);
         }
         return place.filter(each -> !each.equals(main)).flatMap(this::annotation);
     }
@@ -162,9 +169,14 @@ final class Servers {
         return address;
     }
 
-    /** Resolves an address that begins with a slash against the URL of a downloaded document. */
+    /**
+     * Resolves an address that begins with a slash against the URL of a downloaded document. In a
+     * local one, {@code //host} means HTTPS.
+     */
     private String resolved(String address) {
-        boolean isOfServer = address.startsWith("/") && !"file".equals(root.file().getScheme());
-        return isOfServer ? root.file().resolve(address).toString() : address;
+        if ("file".equals(root.file().getScheme())) {
+            return address.startsWith("//") ? "https:" + address : address;
+        }
+        return address.startsWith("/") ? root.file().resolve(address).toString() : address;
     }
 }
