@@ -176,9 +176,24 @@ final class Constraints {
      * A JSON Schema pattern may match a substring; a Java constraint must match the whole string.
      */
     private static String whole(String pattern) {
+        if (hasAlternatives(pattern)) {
+            return ".*(?:" + pattern + ").*";
+        }
         return (pattern.startsWith("^") ? "" : ".*")
                 + pattern
                 + (pattern.endsWith("$") ? "" : ".*");
+    }
+
+    /** Whether a pattern has a bar outside of all groups and character classes. */
+    private static boolean hasAlternatives(String pattern) {
+        int depth = 0;
+        for (var sign : pattern.replaceAll("\\\\.", "").replaceAll("\\[[^]]*]", "").toCharArray()) {
+            if (sign == '|' && depth == 0) {
+                return true;
+            }
+            depth += sign == '(' ? 1 : sign == ')' ? -1 : 0;
+        }
+        return false;
     }
 
     private static List<Annotation> size(Node node, String of) {

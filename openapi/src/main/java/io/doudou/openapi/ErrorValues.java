@@ -54,7 +54,17 @@ final class ErrorValues {
 
     /** For required members whose meaning is unknown. */
     private static final Map<String, String> OTHERS =
-            Map.of("boolean", "false", "double", "0", "float", "0", "int", "0", "long", "0");
+            Map.ofEntries(
+                    Map.entry("boolean", "false"),
+                    Map.entry("double", "0"),
+                    Map.entry("float", "0"),
+                    Map.entry("int", "0"),
+                    Map.entry("long", "0"),
+                    Map.entry("byte[]", "new byte[0]"),
+                    Map.entry("BigDecimal", "java.math.BigDecimal.ZERO"),
+                    Map.entry("BigInteger", "java.math.BigInteger.ZERO"),
+                    Map.entry("LocalDate", "java.time.LocalDate.EPOCH"),
+                    Map.entry("UUID", "java.util.UUID.randomUUID()"));
 
     private final List<Declaration> all;
 
@@ -153,7 +163,7 @@ final class ErrorValues {
                                         .formatted(indented(made)));
     }
 
-    /** A new record, or a constant of an enum; empty for any other type. */
+    /** A new record, also the first of a sealed interface, or an enum constant; else empty. */
     private Optional<String> made(String type, Owner owner) {
         var within = owner.type().within();
         return find(type, within)
@@ -172,7 +182,10 @@ final class ErrorValues {
                 yield Optional.of("new " + name + "(" + listed(values) + ")");
             }
             case EnumType constants -> Optional.of(name + "." + constant(constants));
-            case RecordType _, ChoiceType _ -> Optional.empty();
+            case ChoiceType choice ->
+                    find(choice.records().getFirst(), all)
+                            .flatMap(each -> made(each, owner, each.name()));
+            case RecordType _ -> Optional.empty();
         };
     }
 
@@ -201,8 +214,12 @@ final class ErrorValues {
     }
 
     private static String otherwise(String type) {
+        if (type.startsWith("Set<")) {
+            return "java.util.Set.of()";
+        }
         return type.startsWith("List<") || type.startsWith("Map<")
                 ? type.substring(0, type.indexOf('<')) + ".of()"
-                : OTHERS.getOrDefault(type, "fault.summary()");
+                : OTHERS.getOrDefault(
+                        type, type.matches("String|Object") ? "fault.summary()" : "null");
     }
 }
