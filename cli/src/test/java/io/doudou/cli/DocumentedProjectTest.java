@@ -181,6 +181,26 @@ class DocumentedProjectTest {
     }
 
     @Test
+    void aSchemaMayHaveTheNameOfTheMainClass() throws IOException {
+        init(
+                document(
+                        """
+                        openapi: 3.0.3
+                        paths: {/now: {get: {responses: {"200": {content: {application/json:
+                          {schema: {$ref: "#/components/schemas/Main"}}}}}}}}
+                        components: {schemas: {Main: {properties: {heat: {type: number}}}}}
+                        """));
+
+        assertThat(folder.resolve("mock/src/main/java/mock/Main.java"))
+                .content()
+                .contains("record");
+        assertThat(folder.resolve("mock/src/main/java/mock/ServiceMain.java"))
+                .content()
+                .contains("class ServiceMain", ".serve(NowServiceRoutes");
+        assertThat(folder.resolve("mock/pom.xml")).content().contains(">mock.ServiceMain<");
+    }
+
+    @Test
     void anImplementationThatHasCodeGetsNoTestOfExamples() throws IOException {
         var document = document(ONE_OPERATION.formatted("type: http, scheme: basic"));
         init(document);

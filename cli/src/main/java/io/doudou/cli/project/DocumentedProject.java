@@ -32,18 +32,23 @@ public record DocumentedProject(DocumentSources sources, String document, String
                         pom.text(
                                 names.packageName(),
                                 names.project(),
-                                names.packageName() + ".Main")));
+                                names.packageName() + "." + mainClass())));
         var folder = "src/main/java/" + names.packagePath() + "/";
         sources.files().forEach((name, text) -> files.add(new Skeleton.File(folder + name, text)));
         for (var service : sources.services()) {
             var text = implementation(names, service);
             files.add(new Skeleton.File(folder + service + "Impl.java", text));
         }
-        files.add(new Skeleton.File(folder + "Main.java", main(names)));
+        files.add(new Skeleton.File(folder + mainClass() + ".java", main(names)));
         for (var file : Skeleton.ofOneModule(names, doudouVersion).files()) {
             files.add(withSettings(file));
         }
         return files;
+    }
+
+    /** A document may have a schema {@code Main}. */
+    private String mainClass() {
+        return sources.files().containsKey("Main.java") ? "ServiceMain" : "Main";
     }
 
     /** Adds the settings that the document needs to {@code .env} and the Dockerfile. */
@@ -87,16 +92,16 @@ public record DocumentedProject(DocumentSources sources, String document, String
         import io.doudou.app.Application;
 
         /** Serves what %s describes. */
-        public final class Main {
+        public final class %3$s {
 
-            private Main() {}
+            private %3$s() {}
 
             public static void main(String[] args) {
                 Application.from(args)
-        %s                .run();
+        %4$s                .run();
             }
         }
         """
-                .formatted(names.packageName(), document, served);
+                .formatted(names.packageName(), document, mainClass(), served);
     }
 }
