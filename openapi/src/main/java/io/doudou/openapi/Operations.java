@@ -178,6 +178,9 @@ final class Operations {
 
         /** Returns why the operation is not supported; empty if it is. */
         String fill() {
+            if (Set.copyOf(template.variables()).size() < template.variables().size()) {
+                return "its path has the same variable twice";
+            }
             for (var node : parameters()) {
                 var problem = addParameter(node);
                 if (!problem.isEmpty()) {
@@ -199,13 +202,14 @@ final class Operations {
             return problem;
         }
 
-        /** Parameters of the operation override those of the path item. */
+        /** Parameters of the operation override those of the path item; headers ignore case. */
         private Iterable<Node> parameters() {
             var all = new LinkedHashMap<String, Node>();
             for (var owner : List.of(operation.item(), operation.node())) {
                 for (var each : owner.at("parameters").items()) {
                     var target = each.target();
-                    all.put(target.text("in") + " " + target.text("name"), target);
+                    var key = target.text("in") + " " + target.text("name");
+                    all.put(key.startsWith("header ") ? key.toLowerCase(Locale.ROOT) : key, target);
                 }
             }
             addImplied(all);

@@ -169,6 +169,25 @@ class PublishedDocumentsTest {
     }
 
     @Test
+    void parametersThatOccurTwiceCompile() throws IOException {
+        var text =
+                """
+                openapi: 3.0.3
+                paths:
+                  /pets:
+                    parameters: [{name: x-tenant, in: header}]
+                    get: {parameters: [{name: X-Tenant, in: header, required: true}]}
+                  /pets/{id}/toys/{id}: {get: {}}
+                """;
+        var sources = DocumentSources.toCall(document(text), "");
+
+        assertThat(sources.files().get("PetsService.java"))
+                .contains("getPets(@Header(\"X-Tenant\") String xTenant)");
+        assertThat(sources.omissions()).singleElement().asString().endsWith("variable twice");
+        assertThat(Compiled.of(sources.files(), folder)).isNotNull();
+    }
+
+    @Test
     void eachAlternativeOfAPatternMayMatchAPartOfTheText() throws IOException {
         var schemas =
                 """
