@@ -1,5 +1,7 @@
 package io.doudou.interop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +98,9 @@ class FaultyNetworkTest {
                 .contains("DEFECT=0");
         network.plug(2);
 
+        // Suspects are listed too, so the lists do not show that the link works again.
+        eventually(
+                Duration.ofSeconds(10), () -> java.ask("ping go2", "pinged").contains("true"));
         Cast.awaitOnly(Duration.ofSeconds(10), java, go);
         java.tell("stream go2 hello");
         go.expect("message\thello");
