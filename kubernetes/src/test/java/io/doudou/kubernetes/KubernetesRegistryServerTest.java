@@ -190,7 +190,6 @@ class KubernetesRegistryServerTest {
         }
     }
 
-    /** The best of a few rounds, because other programs run on this machine, too. */
     @Test
     void everyClientKnowsTwoHundredNewPodsWithinASecond() throws Exception {
         var clients = new ArrayList<KubernetesRegistry>();
@@ -201,32 +200,17 @@ class KubernetesRegistryServerTest {
                 watches.add(clients.getLast().watch("orders"));
             }
             api.awaitWatches(20);
-            var second = Duration.ofSeconds(1);
-            var time = timeToSeePods(watches);
-            for (int round = 1; round < 5 && time.compareTo(second) >= 0; round++) {
-                time = timeToSeePods(watches);
+            var begun = System.nanoTime();
+            api.put("orders-1", "orders", pods(1));
+            api.put("orders-2", "orders", pods(2));
+            for (var watch : watches) {
+                seen(watch, 200);
             }
-            assertThat(time).isLessThan(second);
+            assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                    .isLessThan(Duration.ofSeconds(1));
         } finally {
             clients.forEach(KubernetesRegistry::close);
         }
-    }
-
-    /** Adds 200 pods, measures until all watches have them, and removes them again. */
-    private Duration timeToSeePods(List<Watch> watches) throws InterruptedException {
-        var begun = System.nanoTime();
-        api.put("orders-1", "orders", pods(1));
-        api.put("orders-2", "orders", pods(2));
-        for (var watch : watches) {
-            seen(watch, 200);
-        }
-        var time = Duration.ofNanos(System.nanoTime() - begun);
-        api.delete("orders-1");
-        api.delete("orders-2");
-        for (var watch : watches) {
-            seen(watch, 0);
-        }
-        return time;
     }
 
     /** A full slice: Kubernetes begins another one after 100 pods. */
