@@ -211,7 +211,7 @@ public abstract class TransportContract extends ConversationContract {
 
     @Test
     void tenThousandCallsEachGetTheirOwnResponse() throws InterruptedException {
-        var wrong = new AtomicInteger();
+        var right = new AtomicInteger();
         try (var echo = transport.listen("", request -> request)) {
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (int caller = 0; caller < 10; caller++) {
@@ -221,15 +221,15 @@ public abstract class TransportContract extends ConversationContract {
                                 for (int i = 0; i < 1000; i++) {
                                     var request = Message.of(name + i);
                                     var answer = transport.call(echo.address(), request, LONG);
-                                    if (!answer.text().equals(name + i)) {
-                                        wrong.incrementAndGet();
+                                    if (answer.text().equals(name + i)) {
+                                        right.incrementAndGet();
                                     }
                                 }
                             });
                 }
             }
         }
-        assertThat(wrong).hasValue(0);
+        assertThat(right).hasValue(10_000);
     }
 
     @Test
