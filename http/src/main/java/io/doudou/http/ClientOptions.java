@@ -70,8 +70,8 @@ public final class ClientOptions {
                     .orKey("MICRO_CLIENT_POOL_TTL");
 
     /**
-     * The largest response that a client reads into memory, after decompression; files are streamed
-     * and have no limit. A higher limit lets each call use that much memory.
+     * The largest response that a client reads into memory, after decompression. Each call may use
+     * that much. Downloads have no limit, nor have raw bytes or text returned without a Reply.
      */
     public static final Option<Long> ANSWER_MAX =
             Option.bytes("GDD_CLIENT_ANSWER_MAX", 32L << 20).within(1L << 10, 1L << 30);
