@@ -165,7 +165,7 @@ public final class HttpOptions {
             Option.bytes("GDD_HTTP_BODY_BYTES_MAX", 10 * MIB).within(0L, GIB);
 
     /**
-     * The total size of all request bodies in memory; further requests get a 503. By default, a
+     * The total size of all request bodies in memory; further requests get a 503. Unless chosen, a
      * quarter of the JVM's maximum memory.
      */
     public static final Option<Long> BODIES_BYTES_MAX =

@@ -17,8 +17,8 @@ public final class ManagementOptions {
 
     /**
      * A separate port for the management pages, metrics and {@code /health}, to keep them away from
-     * clients. {@code /health/live} and {@code /health/ready} are on both ports. If unset, they
-     * share the port of the services. An explicit 0 picks a free port.
+     * clients. {@code /health/live} and {@code /health/ready} are on both ports. Unless chosen,
+     * they share the port of the services. An explicit 0 picks a free port.
      */
     public static final Option<Integer> PORT =
             Option.integer("GDD_MANAGE_PORT", 0).within(0, 65535);
