@@ -39,7 +39,7 @@ final class KeptMemory {
             var keptKb = Math.max(0, liveBytes(server) - before) / KB;
             report.line(
                     "%-28s %.0f KB of heap more after %d calls, %.0f MB resident before, %.0f"
-                        + " after",
+                            + " after",
                     "one connection", keptKb, made, residentMb, server.residentMb());
             report.key("rpc.memory.million.kb", keptKb * CALLS / made);
         }

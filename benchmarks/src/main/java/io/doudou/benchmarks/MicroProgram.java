@@ -1,6 +1,5 @@
 package io.doudou.benchmarks;
 
-
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

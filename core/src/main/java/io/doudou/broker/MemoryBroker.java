@@ -1,6 +1,5 @@
 package io.doudou.broker;
 
-
 import io.doudou.call.CallScope;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unreachable;

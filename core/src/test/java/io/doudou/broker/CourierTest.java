@@ -21,7 +21,7 @@ class CourierTest {
     private void closeAndGoOn(Delivery delivery) throws InterruptedException {
         courier.close();
         // Gives a wrong interrupt the time to arrive.
-        Thread.sleep(100);
+        Ticker.system().sleep(Duration.ofMillis(100));
     }
 
     @Test

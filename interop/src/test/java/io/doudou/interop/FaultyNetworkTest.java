@@ -99,8 +99,7 @@ class FaultyNetworkTest {
         network.plug(2);
 
         // Suspects are listed too, so the lists do not show that the link works again.
-        eventually(
-                Duration.ofSeconds(10), () -> java.ask("ping go2", "pinged").contains("true"));
+        eventually(Duration.ofSeconds(10), () -> java.ask("ping go2", "pinged").contains("true"));
         Cast.awaitOnly(Duration.ofSeconds(10), java, go);
         java.tell("stream go2 hello");
         go.expect("message\thello");

@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;

@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-
 import io.doudou.codec.Scalar;
 import io.doudou.http.Input;
 import io.doudou.http.LogLevels;

@@ -1,6 +1,5 @@
 package io.doudou.management;
 
-
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 import io.doudou.http.Response;

@@ -77,7 +77,7 @@ final class ServerExchange {
     private RouteTable.@Nullable Found found;
     private @Nullable BodySender outlet;
 
-    // The request in another protocol, such as gRPC; null if the path selects the route.
+    // The request, if its protocol is not HTTP with JSON; null if the path selects the route.
     private @Nullable ProtocolRequest spoken;
     private long endNanos;
     private boolean hasEnd;

@@ -1,6 +1,5 @@
 package io.doudou.http.client;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.ClientOptions;
