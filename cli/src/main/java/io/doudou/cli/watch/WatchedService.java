@@ -134,7 +134,7 @@ public final class WatchedService implements AutoCloseable {
             Build.withMaven(project, new Maven(shell));
             return List.of();
         } catch (Failure failure) {
-            return failure.details();
+            return failure.details().isEmpty() ? List.of(failure.sentence()) : failure.details();
         }
     }
 
