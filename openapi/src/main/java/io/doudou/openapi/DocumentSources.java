@@ -225,7 +225,11 @@ public record DocumentSources(
         private ServiceType service(String group, List<Operation> all) {
             // Doudou's own documents use the interface name as the tag.
             var word = Names.type(group).replaceFirst("(?<=.)Service$", "");
-            var name = scope.name(word + "Service", "Service");
+            var endings =
+                    side == Side.CALLER
+                            ? List.of("Client", "Json", "Shapes")
+                            : List.of("Client", "Json", "Shapes", "Routes", "Impl", "Test");
+            var name = scope.serviceName(word + "Service", endings);
             var within = scope.within();
             var taken = Names.scope();
             var refusals = Refusals.of(all);

@@ -233,8 +233,25 @@ final class Schema {
 
     private Map<String, Node> ownProperties() {
         var properties = new LinkedHashMap<String, Node>();
-        merged().forEach(part -> properties.putAll(part.at("properties").members()));
+        for (var part : merged()) {
+            part.at("properties")
+                    .members()
+                    .forEach((name, each) -> properties.merge(name, each, Schema::refined));
+        }
         return properties;
+    }
+
+    /** A repeated property without a type of its own only adds to the inherited one. */
+    private static Node refined(Node inherited, Node repeated) {
+        if (saysType(repeated)) {
+            return repeated;
+        }
+        var refined = inherited;
+        for (var each : repeated.members().entrySet()) {
+            var value = each.getValue().value();
+            refined = value.isPresent() ? refined.with(each.getKey(), value.get()) : refined;
+        }
+        return refined;
     }
 
     /** The schema of additional properties; empty if there is none. */

@@ -93,6 +93,18 @@ final class Scope {
         return Names.free(isTaken(name) ? legal(otherwise) : name, taken);
     }
 
+    /**
+     * Reserves a name for an interface, and the same with each ending for its generated classes.
+     */
+    String serviceName(String wanted, List<String> endings) {
+        var name = name(wanted, "Service");
+        for (int i = 2; endings.stream().map(name::concat).anyMatch(this::isTaken); i++) {
+            name = Names.free(wanted + i, taken);
+        }
+        endings.stream().map(name::concat).forEach(this::use);
+        return name;
+    }
+
     /** As {@link #name}, for a top-level type that no nested type of this scope may hide. */
     String topLevelName(String wanted, String otherwise) {
         if (around == null) {

@@ -93,6 +93,38 @@ class PublishedDocumentsTest {
     }
 
     @Test
+    void aPropertyThatIsRepeatedWithoutATypeKeepsTheInheritedOne() throws IOException {
+        var schemas =
+                """
+                    Toy: {properties: {name: {type: string}}}
+                    Animal:
+                      required: [age, name, toy]
+                      properties: {age: {type: integer}, name: {type: string}, toy: REF(Toy)}
+                    Pet:
+                      allOf:
+                      - REF(Animal)
+                      - properties: {age: {description: Years.}, name: {nullable: true},
+                          toy: {nullable: true}}
+                """;
+        assertThat(DocumentSources.toCall(document(PETS + schemas), "").files().get("Pet.java"))
+                .contains("Years.", "long age", "@Nullable String name", "@Nullable Toy toy");
+    }
+
+    @Test
+    void aSchemaMayHaveTheNameOfAGeneratedClass() throws Exception {
+        var schemas =
+                """
+                    Pet: {properties: {owner: REF(PetsServiceClient)}}
+                    PetsServiceClient: {properties: {name: {type: string}}}
+                """;
+        var responses = Map.of("GET /pets", "{\"owner\": {\"name\": \"Ada\"}}");
+        try (var shop = new CalledDocument(document(PETS + schemas), folder, responses)) {
+            assertThat(shop.call("PetsService2", "getPets"))
+                    .hasToString("Pet[owner=PetsServiceClient[name=Ada]]");
+        }
+    }
+
+    @Test
     void mergeKeysOfYamlAddTheMembersThatAMapLacks() throws Exception {
         var schemas =
                 """
