@@ -113,7 +113,7 @@ final class ConsulAgent implements AutoCloseable {
         return send(request(path).GET(), limit);
     }
 
-    /** Sends a PUT request; throws the same exceptions. */
+    /** Sends a PUT request; fails as {@link #get(String, Duration)} does. */
     Response put(String path, byte[] body) {
         return put(path, body, timeout);
     }

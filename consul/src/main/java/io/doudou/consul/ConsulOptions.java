@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of Consul. How long a registration lasts and how often it is renewed are {@code
- * GDD_REGISTER_TTL} and {@code GDD_REGISTER_INTERVAL}.
+ * The settings of Consul. A registration lasts for {@code GDD_REGISTER_TTL}. It is renewed every
+ * {@code GDD_REGISTER_INTERVAL} (default: a third of the TTL), but at least every 2 seconds.
  */
 public final class ConsulOptions {
 
@@ -40,7 +40,7 @@ public final class ConsulOptions {
 
     /**
      * How long Consul lists a node whose heartbeats have stopped; Consul waits at least a minute.
-     * The node gets no calls after {@code GDD_REGISTER_TTL}. A longer time keeps dead nodes visible
+     * Clients avoid the node after {@code GDD_REGISTER_TTL}. A longer time keeps dead nodes visible
      * to operators, and in Consul's responses.
      */
     public static final Option<Duration> FORGET_AFTER =
@@ -64,7 +64,7 @@ public final class ConsulOptions {
             Option.duration("GDD_CONSUL_TIMEOUT", Duration.ofSeconds(10))
                     .within(Duration.ofMillis(10), Duration.ofMinutes(1));
 
-    /** All of them, for the pages and warnings that list them. */
+    /** All options, for pages and warnings that list them. */
     public static final List<Option<?>> ALL =
             List.of(ADDRESS, TOKEN, TLS, TRUST, FORGET_AFTER, WATCH_WAIT, TIMEOUT);
 

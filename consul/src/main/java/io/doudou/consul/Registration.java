@@ -81,7 +81,7 @@ record Registration(String id, Service told) {
                 this);
     }
 
-    /** It begins as passing, so that the node is found at once and never seen as critical. */
+    /** The check begins as passing, so the node is found at once and never seen as critical. */
     private static void writeCheck(JsonWriter out, Duration ttl, Duration forgetAfter) {
         var least = ttl.plusSeconds(5);
         out.beginObject();
