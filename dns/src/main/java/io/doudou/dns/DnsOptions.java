@@ -18,7 +18,10 @@ public final class DnsOptions {
                             ServiceUrl::isPattern,
                             "a URL such as http://{service}.service.consul:6060");
 
-    /** DNS servers, such as {@code 10.0.0.5:8600}. Empty: those of the system. */
+    /**
+     * DNS servers, such as {@code 10.0.0.5:8600}. Unless chosen, {@code GDD_REGISTRY_ADDRESS}, else
+     * those of the system.
+     */
     public static final Option<String> ADDRESS =
             Option.text("GDD_DNS_ADDRESS", "")
                     .where(
@@ -34,8 +37,8 @@ public final class DnsOptions {
                     .within(Duration.ofMillis(10), Duration.ofMinutes(1));
 
     /**
-     * The minimum time between two queries for a service, even when the TTL of its records is
-     * shorter (Consul's is 0). A shorter time notices changes sooner, and costs more queries.
+     * The minimum time for which the nodes of a service are cached, even when their TTL is shorter
+     * (Consul's is 0). A shorter time notices changes sooner, and costs more queries.
      */
     public static final Option<Duration> REFRESH =
             Option.duration("GDD_DNS_REFRESH", Duration.ofSeconds(1))

@@ -80,7 +80,7 @@ public final class DnsRegistry implements Registry {
                 : records.find(name).services();
     }
 
-    /** The services with nodes that this process offers or looked up: DNS cannot list names. */
+    /** Lists only the cached services that have nodes, because DNS cannot list names. */
     @Override
     public List<String> list() {
         requireOpen();

@@ -26,7 +26,7 @@ final class FollowedName implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(FollowedName.class.getName());
 
-    /** A service that is not looked up for so long is no longer followed. */
+    /** How long a service stays cached without a look-up, unless it is watched or offered here. */
     private static final Duration UNUSED = Duration.ofMinutes(5);
 
     /** How long a starting program may be missing from DNS before a warning is logged. */
@@ -56,7 +56,7 @@ final class FollowedName implements AutoCloseable {
     private boolean isMissed;
 
     /**
-     * @param refresh the minimum time between two queries
+     * @param refresh the minimum time for which a result is cached
      * @param whenUnused called when the service may no longer be needed; closes this if {@link
      *     #isUnused} confirms it
      */

@@ -39,7 +39,7 @@ final class NameServers {
     /** How long a negative result is cached when the zone gives no TTL for it. */
     private static final Duration ABSENT = Duration.ofSeconds(5);
 
-    /** The UDP payload size that every DNS server supports; below, the size requested by EDNS. */
+    /** The UDP payload size that every DNS server supports; EDNS requests the larger one below. */
     private static final int SMALL_BYTES_MAX = 512;
 
     private static final int DATAGRAM_BYTES_MAX = 1280;

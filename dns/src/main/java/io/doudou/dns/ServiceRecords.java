@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Converts the DNS records of a service to nodes: one for each SRV record, else for each A record,
- * else for each AAAA record. Thread-safe; blocks.
+ * else for each AAAA record. With TLS and without SRV records, the host name is the only node.
+ * Thread-safe; blocks.
  *
  * <p>Nodes of a lower priority (RFC 2782) are suspect, so that clients choose them only when there
  * is no other.
