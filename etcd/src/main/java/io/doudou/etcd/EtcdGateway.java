@@ -51,7 +51,7 @@ final class EtcdGateway implements AutoCloseable {
     // Several errors share a status, so their texts tell them apart. etcd lists them in
     // https://github.com/etcd-io/etcd/blob/e2d67f2e3bfa6f72178e26557bb22cc1482c418c/api/v3rpc/rpctypes/error.go
 
-    /** The login is no longer valid since users or roles have changed. */
+    /** The login is no longer valid, because users or roles have changed. */
     private static final String OLD_LOGIN = "revision of auth store is old";
 
     private static final String NO_LEASE = "lease not found";

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of etcd. A registration lasts for {@code GDD_REGISTER_TTL}, and is renewed every two
- * seconds, or every {@code GDD_REGISTER_INTERVAL} if that is shorter.
+ * The settings of etcd. A registration lasts for {@code GDD_REGISTER_TTL}. It is renewed every
+ * {@code GDD_REGISTER_INTERVAL} (default: a third of the TTL), but at least every 2 seconds.
  */
 public final class EtcdOptions {
 
     /**
-     * Addresses of the members, separated by commas: {@code 10.0.0.5}, {@code 10.0.0.5:2379} or
-     * {@code https://etcd.example:2379}. When one does not respond, the next is used.
+     * Addresses of the etcd members, separated by commas: {@code 10.0.0.5}, {@code 10.0.0.5:2379}
+     * or {@code https://etcd.example:2379}. When one does not respond, the next is used.
      */
     public static final Option<String> ADDRESS =
             Option.text("GDD_ETCD_ADDRESS", "127.0.0.1:2379")

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class WatchedKeys implements LeasedRegistry.Reader {
 
     /**
-     * How long one watch lasts. Then everything is read again, because a watch does not report that
+     * How long one watch lasts. Then everything is read again, because a watch may not report that
      * its member's machine has vanished, or that the revision was compacted.
      */
     private static final Duration WATCH = Duration.ofSeconds(30);
