@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of Eureka. A registration lasts for {@code GDD_REGISTER_TTL}, and is renewed every
- * two seconds, or every {@code GDD_REGISTER_INTERVAL} if that is shorter.
+ * The settings of Eureka. A registration lasts for {@code GDD_REGISTER_TTL}. It is renewed every
+ * {@code GDD_REGISTER_INTERVAL} (default: a third of the TTL), but at least every 2 seconds.
  */
 public final class EurekaOptions {
 

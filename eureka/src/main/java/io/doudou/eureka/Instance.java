@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param id unique within its service
  * @param name of the service, as {@code spring.application.name} was written
  * @param host a name or an address
- * @param port that of {@code https} when it is secure, else that of {@code http}
+ * @param port the HTTPS port if {@code isSecure}, else the HTTP port
  * @param isUp whether it takes calls
  */
 record Instance(

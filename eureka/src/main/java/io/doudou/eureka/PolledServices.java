@@ -16,8 +16,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Polls the nodes of services, because Eureka does not push changes. Nodes that refuse connections
- * are left out. Thread-safe.
+ * Polls the nodes of services, because Eureka does not push changes. By default, nodes that refuse
+ * connections are left out. Thread-safe.
  */
 final class PolledServices implements LeasedRegistry.Reader {
 
