@@ -21,10 +21,10 @@ import java.util.Map;
  */
 final class Backlog {
 
-    /** Reading pauses above this many messages. */
+    /** Reading pauses at this many messages. */
     private static final int MESSAGES_MAX = 1000;
 
-    /** Reading pauses above this many bytes; one more batch may still arrive. */
+    /** Reading pauses at this many bytes; one more batch may still arrive. */
     private static final long BYTES_MAX = 4 << 20;
 
     private final int messagesMax;

@@ -13,8 +13,8 @@ public final class KafkaOptions {
             Pattern.compile("[^\\s,:/]+:\\d{1,5}|\\[[^\\s,]+]:\\d{1,5}");
 
     /**
-     * The bootstrap servers, as {@code host:port} separated by commas. Unless set, the address in
-     * {@code GDD_BROKER_ADDRESS}.
+     * The bootstrap servers, as {@code host:port} separated by commas. Unless chosen, {@code
+     * GDD_BROKER_ADDRESS}, else {@code 127.0.0.1:9092}.
      */
     public static final Option<String> SERVERS_ADDRESS =
             Option.text("GDD_KAFKA_SERVERS", "127.0.0.1:9092")
@@ -36,7 +36,7 @@ public final class KafkaOptions {
     public static final Option<Boolean> TLS = Option.flag("GDD_KAFKA_TLS", false);
 
     /**
-     * A PEM file with the certificates that the servers are verified with; it turns encryption on.
+     * A PEM file with the certificates that the servers are verified with; setting it turns TLS on.
      * Empty: those of the JDK.
      */
     public static final Option<String> TRUST = Option.text("GDD_KAFKA_TRUST", "");

@@ -43,15 +43,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A queue is a consumer group. A subscription without a queue reads all partitions by itself, and
  * keeps its offsets in memory.
  *
- * An operator may delete a topic, and the next message recreates it. Offsets of the old topic would
- * hide the first messages of the new one, so each committed offset records the topic id.
+ * An operator may delete a topic, which is then created again. Offsets of the old topic would hide
+ * the first messages of the new one, so each committed offset records the topic id.
  */
 /** A subscription: reads the partitions of a topic, and delivers their messages. */
 final class LogSubscription implements Subscription {
 
     private static final Logger LOG = System.getLogger(LogSubscription.class.getName());
 
-    /** The longest delay before the offset of a processed message is committed. */
+    /** How often the offsets of processed messages are committed. */
     private static final Duration COMMIT = Duration.ofMillis(100);
 
     /** How often to check whether an operator has changed the topic. */
@@ -214,7 +214,7 @@ final class LogSubscription implements Subscription {
         followedNanos = broker.ticker().nanos();
     }
 
-    /** Reads partitions that were added after the beginning from their first message. */
+    /** Assigns new partitions, too; they are read from their first message. */
     private void readAll(Consumer<byte[], byte[]> from, Collection<TopicPartition> partitions) {
         if (positions.keySet().containsAll(partitions)) {
             return;
@@ -224,7 +224,7 @@ final class LogSubscription implements Subscription {
         positions.forEach(from::seek);
     }
 
-    /** Without a queue, all messages that were published before the end are processed. */
+    /** Without a queue, closing first processes the published messages, within the drain time. */
     private boolean isOver(Consumer<byte[], byte[]> from) {
         if (!closing) {
             return false;

@@ -52,7 +52,7 @@ final class Topics implements AutoCloseable {
 
     private static final Duration LOOK = Duration.ofMillis(20);
 
-    /** How long topic metadata is cached; an operator may change a topic at any time. */
+    /** How long {@link #current} uses the cache; an operator may change a topic at any time. */
     private static final Duration CURRENT = Duration.ofSeconds(1);
 
     private final Admin admin;
