@@ -5,7 +5,7 @@ import io.doudou.option.Option;
 import java.time.Duration;
 import java.util.List;
 
-/** Settings of the Kubernetes registry. Inside a pod the defaults work. */
+/** Settings of the Kubernetes registry. The defaults suit a program inside a pod. */
 public final class KubernetesOptions {
 
     /**

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * A read-only registry that finds the pods of Kubernetes Services in one namespace. Thread-safe.
  *
- * <p>All services are cached, and one watch keeps them up to date, so look-ups send no request.
+ * <p>All services are loaded at first use and then watched, so later look-ups send no request.
  * Kubernetes maintains the pods of a Service, so registering a node here changes nothing.
  */
 public final class KubernetesRegistry implements Registry {

@@ -20,7 +20,8 @@ import java.util.List;
 
 /**
  * Keeps a view of all slices up to date by list-and-watch. A watch that ends is resumed from the
- * last resource version; the slices are listed again only when that has expired. Thread-safe.
+ * last resource version; the slices are listed again when that has expired, or after an error
+ * event. Thread-safe.
  */
 final class SliceFollower implements AutoCloseable {
 
