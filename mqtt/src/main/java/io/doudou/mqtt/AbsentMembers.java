@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Blocks publishers until the members of queues have reconnected: Mosquitto forgets shared
+ * Briefly blocks publishers while the members of queues reconnect: Mosquitto forgets shared
  * subscriptions when it is restarted, and would drop the messages. Thread-safe.
  */
 final class AbsentMembers implements MqttConnection.Listener {

@@ -145,7 +145,7 @@ final class LostMembers implements AutoCloseable {
             arrivals.add(new Arrival("", new MqttMessage()));
         }
 
-        /** Republishes its messages. After a failure, the last will marks it as lost again. */
+        /** Republishes the session's messages. After a failure, the session is lost again. */
         void passOn() throws InterruptedException {
             var isFinished = false;
             try {

@@ -63,7 +63,7 @@ public final class MqttBroker implements Broker {
         this.workers = new Workers(ticker);
         var id = newId();
         this.absentMembers = new AbsentMembers(id, ticker);
-        // Publishers retry by themselves, so the library has nothing to resend.
+        // No session: retrying is up to the caller, so the library has nothing to resend.
         this.publishing =
                 new MqttConnection(
                         settings, id, Duration.ZERO, "", WAITING_MAX, absentMembers, ticker);
@@ -90,9 +90,7 @@ public final class MqttBroker implements Broker {
         MessageEncoding.requireText("the topic", topic);
     }
 
-    /**
-     * Publishes a control message, dead letter or returned message; true if it has a subscriber.
-     */
+    /** Publishes a control message, dead letter or requeued message; false without subscribers. */
     boolean send(String topic, Message message) {
         return send(topic, message, CallScope.NONE);
     }

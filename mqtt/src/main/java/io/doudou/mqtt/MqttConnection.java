@@ -320,9 +320,7 @@ final class MqttConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * Retries at the in-flight limit: the library frees a slot shortly after the acknowledgement.
-     */
+    /** Retries at the in-flight limit: the library frees a slot just after an acknowledgement. */
     private IMqttToken send(String what, Request request, CallScope call) {
         var end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis(call));
         while (true) {

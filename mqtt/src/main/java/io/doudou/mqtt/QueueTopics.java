@@ -19,7 +19,7 @@ record QueueTopics(String group, String topic) {
     /** Characters to escape; a percent sign only where it could be read as an escape. */
     private static final Pattern SPECIAL = Pattern.compile("[/+#\\x00]|%(?=2[35BF]|00)");
 
-    /** Names without such characters stay as they are. */
+    /** Escapes special characters in the queue name; ordinary names stay as they are. */
     static QueueTopics of(String queue, String topic) {
         var group =
                 SPECIAL.matcher(queue)

@@ -47,7 +47,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     /** The prefetch limit: the most unacknowledged messages. */
     private static final int AHEAD_MAX = 256;
 
-    /** How long other subscriptions have to release memory. */
+    /** The pause after an overflow, in which other subscriptions can release memory. */
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private static final Message BEGIN = Message.of("begin");
