@@ -22,7 +22,7 @@ interface Carrier {
      */
     void hand(String topic, Message message, Duration timeout);
 
-    /** Subscribes; messages that are published after this returns are not missed. */
+    /** Subscribes; with a connection, the subscription is active when this returns. */
     Subscription subscribe(Wish spec);
 
     /**

@@ -5,7 +5,7 @@ import io.doudou.option.Option;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of NATS. */
+/** The settings of NATS. The {@code STREAM_} options do not change existing streams. */
 public final class NatsOptions {
 
     /**
@@ -34,7 +34,7 @@ public final class NatsOptions {
     public static final Option<String> TRUST = Option.text("GDD_NATS_TRUST", "");
 
     /**
-     * The timeout for connecting, and how long an operation waits for a reconnect before it fails.
+     * The timeout for connecting, and how long most operations wait for a reconnect before failing.
      * A longer one outlasts server restarts, and blocks callers for longer.
      */
     public static final Option<Duration> CONNECT_TIMEOUT =
@@ -93,9 +93,9 @@ public final class NatsOptions {
                     .within(Duration.ofSeconds(1), Duration.ofHours(1));
 
     /**
-     * How long a look-up waits when no node responds. It ends soon after the first responses;
-     * slower nodes are found by the next look-up. Raise it on slow networks; look-ups of missing
-     * services then take longer.
+     * How long a look-up waits when no node responds. Otherwise it ends soon after the first
+     * responses; slower nodes are found by the next look-up. Raise it on slow networks; look-ups of
+     * missing services then take longer.
      */
     public static final Option<Duration> REGISTRY_WAIT =
             Option.duration("GDD_NATS_REGISTRY_WAIT", Duration.ofMillis(100))

@@ -83,7 +83,7 @@ public final class NatsRegistry implements Registry {
     /** How long nodes may be silent after the connection was restored. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** A service that was not looked up for this time is no longer followed. */
+    /** An unwatched service that was not looked up for this time is no longer followed. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private static final Duration TURN = Duration.ofMillis(500);
@@ -105,9 +105,7 @@ public final class NatsRegistry implements Registry {
 
     private final String lists;
 
-    /**
-     * The prefix of the reply subjects on which the servers report that an inbox has no subscriber.
-     */
+    /** The prefix of the subjects on which the servers report an inbox without a subscriber. */
     private final String absences;
 
     // Guarded by "this", on which look-ups wait.

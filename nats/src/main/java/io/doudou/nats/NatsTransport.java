@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>A call without a subscriber fails with {@link Unreachable} and can be retried. After a server
  * outage it first waits briefly, because nodes may reconnect later than their callers. During an
- * outage all calls fail that way, after {@code GDD_NATS_CONNECT_TIMEOUT}. Subscriptions are
- * restored with the connection; bidirectional streams end with it.
+ * outage new calls fail with {@link Unreachable}, too, after {@code GDD_NATS_CONNECT_TIMEOUT}.
+ * Subscriptions are restored with the connection; bidirectional streams end with it.
  */
 public final class NatsTransport implements Transport {
 

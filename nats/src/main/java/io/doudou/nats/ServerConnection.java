@@ -337,7 +337,7 @@ final class ServerConnection implements AutoCloseable {
         return generation;
     }
 
-    /** Whether the connection was restored at most this long ago. */
+    /** Whether the connection was restored less than this long ago. */
     boolean isBackFor(Duration atMost) {
         return connected && generation > 1 && ticker.nanos() - beganNanos < atMost.toNanos();
     }

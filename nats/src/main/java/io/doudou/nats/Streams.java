@@ -30,8 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Creates JetStream streams for topics and consumers for subscriptions, on demand. If an operator's
  * stream already covers the subject of a topic, that stream is used. Thread-safe.
  *
- * <p>A stream keeps a message until every consumer has acknowledged it, within the configured
- * limits; messages without a consumer are dropped.
+ * <p>A stream created here keeps a message until every consumer has acknowledged it, within the
+ * configured limits; messages without a consumer are dropped.
  */
 final class Streams {
 
