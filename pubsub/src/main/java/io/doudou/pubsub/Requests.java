@@ -43,8 +43,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Publishes messages, and creates topics and subscriptions. Requests are retried until they time
- * out. Thread-safe.
+ * Publishes messages, and creates topics and subscriptions. Transient errors are retried until the
+ * request times out. Thread-safe.
  */
 final class Requests implements AutoCloseable {
 
@@ -223,7 +223,7 @@ final class Requests implements AutoCloseable {
         return new Refused(subscription, failure).explained();
     }
 
-    /** Whether an operator has to change something before this can work. */
+    /** Whether retrying is pointless: an operator must act, or the thread was interrupted. */
     static boolean isRefusal(ServiceException failure) {
         return failure instanceof Cancelled || REFUSALS.contains(code(failure.getCause()));
     }

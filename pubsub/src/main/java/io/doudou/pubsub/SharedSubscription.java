@@ -60,7 +60,7 @@ final class SharedSubscription implements Subscription {
     private static final Duration STOP = Duration.ofSeconds(2);
 
     /**
-     * When the subscription of a killed process expires; the <a
+     * When a killed process's subscription without a queue expires; the <a
      * href="https://cloud.google.com/pubsub/docs/subscription-properties">minimum</a> in Pub/Sub.
      */
     private static final long EXPIRES_DAYS = 1;
@@ -335,7 +335,7 @@ final class SharedSubscription implements Subscription {
         end(end);
     }
 
-    /** Closes it and waits for its end, also when the receiver has already begun to close it. */
+    /** Closes this subscription and waits for its end, even if the receiver began the closing. */
     void closeAndWait() {
         close();
         try {
