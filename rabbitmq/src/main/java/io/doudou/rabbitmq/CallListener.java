@@ -94,7 +94,7 @@ final class CallListener implements Transport.Arrivals {
     /**
      * Creates the queue, and begins to receive.
      *
-     * @throws IllegalArgumentException when another process has it
+     * @throws IllegalArgumentException when another process owns the queue
      */
     void begin() {
         try {

@@ -40,7 +40,7 @@ final class Names {
         };
     }
 
-    /** The queue that the members of a queue share for one topic: {@code micro:orders:billing}. */
+    /** The RabbitMQ queue of a topic and a queue name: {@code micro:orders:billing}. */
     static String queue(String exchange, String topic, String queue) {
         return withinLimit(exchange + ":" + part(topic) + ":" + part(queue));
     }

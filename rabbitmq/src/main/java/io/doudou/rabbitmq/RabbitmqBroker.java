@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * exchange. Each queue, and each subscription without one, is a quorum queue on the server, which
  * keeps messages until they are acknowledged. Thread-safe.
  *
- * <p>Publishers and subscribers have connections of their own, because a server that is short of
+ * <p>Publishing uses one connection and subscribing another, because a server that is short of
  * memory or disk <a href="https://www.rabbitmq.com/docs/alarms">stops reading</a> from those that
  * publish.
  */

@@ -11,8 +11,8 @@ public final class RabbitmqOptions {
     /**
      * The servers of one cluster: {@code amqp://user:password@host:port/vhost}, of which only the
      * host is needed; {@code amqps://} uses TLS. Several, separated by commas, are tried in turn,
-     * all with the scheme, login and vhost of the first. Unless set, the address in {@code
-     * GDD_BROKER_ADDRESS} or {@code GDD_TRANSPORT_ADDRESS}.
+     * all with the scheme, login and vhost of the first. Unless chosen, {@code GDD_BROKER_ADDRESS}
+     * or {@code GDD_TRANSPORT_ADDRESS}, else {@code amqp://127.0.0.1:5672}.
      */
     public static final Option<String> ADDRESS =
             Option.text("GDD_RABBITMQ_ADDRESS", "amqp://127.0.0.1:5672")
@@ -26,7 +26,7 @@ public final class RabbitmqOptions {
             Option.text("GDD_RABBITMQ_PASSWORD", "guest").secret();
 
     /**
-     * A PEM file with the certificates that the servers are verified with; it turns encryption on.
+     * A PEM file with the certificates that the servers are verified with; setting it turns TLS on.
      * Empty: those of the JDK.
      */
     public static final Option<String> TRUST = Option.text("GDD_RABBITMQ_TRUST", "");

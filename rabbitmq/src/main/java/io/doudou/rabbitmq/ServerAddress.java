@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * amqps://user:password@rabbit/shop}.
  *
  * @param user empty: the one of the settings
- * @param password empty: the one of the settings
+ * @param password used only if the address has a user
  * @param virtualHost {@code /} unless the address names one
  */
 record ServerAddress(

@@ -68,7 +68,7 @@ final class Topology {
     /**
      * Creates the queue of a subscription unless it is there, and binds it to its topic.
      *
-     * @param isOwn whether no other subscription has it
+     * @param isOwn whether the queue is private to one subscription
      */
     void createQueue(String queue, String topic, boolean isOwn) throws IOException {
         createExchange();
