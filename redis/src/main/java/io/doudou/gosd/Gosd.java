@@ -185,7 +185,7 @@ public final class Gosd implements AutoCloseable {
         }
     }
 
-    /** Deletes all entries with this URL except those of this process, and reads the list. */
+    /** Deletes all entries with this URL except those registered here, and reads the list. */
     public void deleteServiceWithUrl(String url) {
         delete(url, Map.of());
     }
@@ -268,7 +268,7 @@ public final class Gosd implements AutoCloseable {
         return failures;
     }
 
-    /** The number of URLs that are not chosen at the moment because calls failed. */
+    /** The number of URLs that are avoided at the moment because calls failed. */
     public int quarantined() {
         return quarantine.size();
     }
@@ -342,7 +342,7 @@ public final class Gosd implements AutoCloseable {
         return driver;
     }
 
-    /** Removes the entries of this process and closes the driver. Further calls do nothing. */
+    /** Removes the entries of this process and closes a {@link LiveDriver}. Idempotent. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {

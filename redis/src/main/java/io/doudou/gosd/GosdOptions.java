@@ -10,7 +10,7 @@ import java.util.List;
 public final class GosdOptions {
 
     /**
-     * The number of attempts to read the list at each refresh. More attempts outlast brief outages,
+     * How many times {@code Gosd.get} tries to read the list. More attempts outlast brief outages,
      * and delay the caller while the server is down.
      */
     public static final Option<Integer> TRY_REFRESH_AMOUNT =

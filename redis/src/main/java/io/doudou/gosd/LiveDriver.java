@@ -8,7 +8,7 @@ import java.util.Map;
 /** A driver that is notified of changes, and renews the leases of its own entries. */
 public interface LiveDriver extends Driver, AutoCloseable {
 
-    /** Sets the callback that runs after each change of the list; it must not block. */
+    /** Adds a callback that runs whenever the list may have changed; it must not block. */
     void whenChanged(Runnable changed);
 
     /** The cached list; does not block. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** URLs that are not chosen for a while because several calls in a row failed. Thread-safe. */
+/** URLs that are avoided for a while because several calls in a row failed. Thread-safe. */
 final class Quarantine {
 
     private static final int FAILURES = 3;

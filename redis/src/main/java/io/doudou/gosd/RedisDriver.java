@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Stores the service list in Redis, shared with Go programs that use gosd. Entries registered here
- * have a lease and are restored when missing, unless {@code GDD_REDIS_LIST} is {@code strict}.
+ * are restored when missing. They have a lease unless {@code GDD_REDIS_LIST} is {@code strict}.
  * While the server is unreachable, registration is deferred, unless {@code GDD_REDIS_REQUIRED} is
  * set.
  */

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Batches published messages. Each topic has at most one request in flight, and messages that
- * arrive meanwhile are sent together in the next one, so a single publisher never waits.
- * Thread-safe.
+ * arrive meanwhile are sent together in the next one, so a single publisher does not wait for a
+ * batch to fill. Thread-safe.
  */
 final class Publishing {
 

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 /*
  * Leases
  *
- * The hash of gosd has no expiry, so a process that crashes stays in it for ever. Entries of
- * this framework have a lease. Where the server lets fields expire (Redis 7.4, Valkey 9), the
- * field itself does, and programs of gosd no longer see it. Elsewhere the lease is a key
- * `gosd:lease:<field>` with an expiry, the hash `gosd:leased` remembers which fields ever had
- * one, and each program of this framework removes those whose lease has ended. An entry that
- * never had a lease belongs to a program of gosd, and only GDD_GOSD_REMOVE_AFTER removes it.
+ * The hash of gosd has no expiry, so a process that crashes stays in it for ever. Entries of this
+ * framework have a lease. Where the server lets fields expire (Redis 7.4, Valkey 9), the field
+ * itself does, and programs of gosd no longer see it. Elsewhere the lease is a key
+ * `gosd:lease:<field>` with an expiry, the hash `gosd:leased` remembers which fields ever had one,
+ * and each program of this framework removes those whose lease has ended. An entry that never had a
+ * lease (gosd, or strict mode) does not expire; GDD_GOSD_REMOVE_AFTER can remove it.
  *
  * One script writes entry and lease, so that a crash cannot leave an entry without a lease. When
  * an entry is removed by mistake or by another program, its owner notices and writes it again.

@@ -213,8 +213,8 @@ public final class LiveList implements AutoCloseable {
     }
 
     /**
-     * Removes an entry of this process. While the server is unreachable the entry stays there until
-     * its lease ends.
+     * Removes an entry of this process. If the server is unreachable, the entry stays there until
+     * its lease ends; in strict mode for ever.
      */
     public void remove(String field) {
         lock();

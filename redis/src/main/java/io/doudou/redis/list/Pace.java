@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The refresh and lease settings of a {@link LiveList}.
  *
- * @param refresh how often the list is read, with up to 20 % of jitter
+ * @param refresh how often the list is read, with up to 20 % of jitter; renewals read it, too
  * @param lease the lease of own entries; empty for none, as in gosd
  * @param isRequired whether adding an entry fails while the server is unreachable, instead of being
  *     deferred

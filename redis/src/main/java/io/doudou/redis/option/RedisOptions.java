@@ -5,7 +5,7 @@ import io.doudou.option.Option;
 import java.time.Duration;
 import java.util.List;
 
-/** The Redis settings. gosd's names for them work, too. */
+/** The Redis settings. Address, password and database also have gosd's names as aliases. */
 public final class RedisOptions {
 
     /**
@@ -53,30 +53,31 @@ public final class RedisOptions {
             Option.text("GDD_REDIS_KEY", "gosd").where(key -> !key.isBlank(), "a text, not empty");
 
     /**
-     * {@code leased}: entries expire after their process has crashed, and changes are known at
-     * once; this uses further keys that begin with {@code GDD_REDIS_KEY} and a colon. {@code
-     * strict}: only the commands of gosd, so entries of crashed processes stay.
+     * {@code leased}: entries expire after their process has crashed, and changes by Doudou
+     * programs are known at once; this uses further keys that begin with {@code GDD_REDIS_KEY} and
+     * a colon. {@code strict}: only the commands of gosd, so entries of crashed processes stay.
      */
     public static final Option<ListMode> LIST = Option.choice("GDD_REDIS_LIST", ListMode.LEASED);
 
     /**
-     * How often the service list is read, with up to 20 % of jitter. A shorter interval notices
-     * changes by gosd programs sooner, and costs more requests.
+     * How often the service list is read, with up to 20 % of jitter; it is also read at each
+     * renewal of the leases. A shorter interval notices changes by gosd programs sooner, and costs
+     * more requests.
      */
     public static final Option<Duration> REFRESH =
             Option.duration("GDD_REDIS_REFRESH", Duration.ofSeconds(3))
                     .within(Duration.ofMillis(100), Duration.ofHours(1));
 
     /**
-     * Fails at startup when the server is unreachable; otherwise the node is registered as soon as
-     * the server is back.
+     * Fails at startup when the server is unreachable. When off, registrations and subscriptions
+     * begin as soon as the server is back.
      */
     public static final Option<Boolean> REQUIRED = Option.flag("GDD_REDIS_REQUIRED", false);
 
     /**
      * How long a subscriber may be unresponsive before another member of its queue gets its
-     * messages. A shorter time recovers from crashes sooner, but may deliver the messages of slow
-     * subscribers twice. A member that stops cleanly hands them over at once.
+     * messages. A shorter time recovers from crashes sooner, but may deliver the messages of paused
+     * processes twice. A member that stops cleanly hands them over at once.
      */
     public static final Option<Duration> TAKEOVER =
             Option.duration("GDD_REDIS_TAKEOVER", Duration.ofSeconds(15))

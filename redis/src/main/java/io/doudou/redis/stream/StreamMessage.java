@@ -5,7 +5,7 @@ package io.doudou.redis.stream;
  *
  * @param id the entry id, by which it is acknowledged
  * @param header as published; empty if the entry was deleted while pending, or is not a message
- * @param deliveries how often it was delivered; 1 for the first time
+ * @param deliveries how often it was delivered, if it was taken over; otherwise 1
  */
 public record StreamMessage(String id, byte[] header, byte[] body, long deliveries) {
 

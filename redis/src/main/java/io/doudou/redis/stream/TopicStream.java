@@ -30,7 +30,7 @@ import java.util.Optional;
  * stream.
  */
 /**
- * Publishes and reads the messages of one topic. Thread-safe; calls block. An error of the server
+ * Publishes and reads the messages of one topic. Thread-safe; calls block. A permanent error reply
  * is a {@link io.doudou.redis.wire.Refusal}.
  */
 public final class TopicStream {

@@ -20,15 +20,15 @@ import javax.net.ssl.SSLException;
  * calls block, so virtual threads suit it best.
  *
  * <p>A failed connection is a {@link ServiceException}: {@link Unreachable} when nothing was sent,
- * {@link Unknown} when the command may have been executed. An error that the server returns is a
- * {@link Refusal}.
+ * {@link Unknown} when the command may have been executed. An error reply is a {@link Refusal}, or
+ * {@link Unreachable} if it is temporary.
  */
 public final class Redis implements AutoCloseable {
 
     /** The size of the pool; further callers wait for a free connection. */
     static final int CONNECTIONS_MAX = 16;
 
-    /** A connection that was idle for longer is tested before it is used again. */
+    /** A connection that was idle for this long is tested before it is used again. */
     private static final long VALIDATE_AFTER_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Server server;
@@ -72,7 +72,7 @@ public final class Redis implements AutoCloseable {
     /**
      * Returns the reply to a command unless it is an error.
      *
-     * @throws Refusal when the reply is an error
+     * @throws Refusal when the reply is a permanent error
      */
     public Reply require(String command, Reply reply) {
         return Connection.require(server, command, reply);
