@@ -117,7 +117,7 @@ final class Session implements AutoCloseable {
     /**
      * Sends a request.
      *
-     * @return empty when the node is not there
+     * @return empty when the znode does not exist, or the request has no result
      * @throws Unreachable when ZooKeeper is away
      * @throws IllegalArgumentException when it refuses the login, or a path is not valid
      */
