@@ -89,8 +89,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Calls a listener for all present members, and then for every change, in order, on its own
-     * thread.
+     * Calls a listener for all present members, and then for their changes, in order, on a thread
+     * of its own; a listener that falls far behind skips some.
      *
      * @return the watch; close it to unsubscribe
      */
@@ -122,8 +122,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Changes the metadata of this node, and sends them to all members; after {@link #leave}, only
-     * with {@link #rejoin}.
+     * Changes the metadata of this node, and sends them to all members. After {@link #leave} they
+     * are not sent until {@link #rejoin}.
      *
      * @throws IllegalArgumentException over {@link Identity#META_BYTES_MAX}
      */
@@ -151,7 +151,7 @@ public final class Cluster implements AutoCloseable {
         run(membership -> membership.tellReliably(driver.nanos(), member, payload));
     }
 
-    /** Pings a member; returns the round-trip time, or empty on timeout. */
+    /** Pings a member; returns the round-trip time, or empty on timeout or for an unknown name. */
     public Optional<Duration> ping(String member) {
         var answer = call(() -> driver.ping(member));
         return await(answer, PING_TIMEOUT).filter(nanos -> nanos >= 0).map(Duration::ofNanos);
@@ -173,9 +173,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Leaves the cluster, and waits until the others very probably know it, or for {@code
-     * GDD_MEM_LEAVE_TIMEOUT}, and then half a second more. This member responds until it is closed.
-     * A second call does nothing.
+     * Leaves the cluster. If there are other members, waits until they very probably know it (at
+     * most {@code GDD_MEM_LEAVE_TIMEOUT}), and then half a second more. This member responds until
+     * it is closed. A second call does nothing.
      */
     public synchronized void leave() {
         if (isLeft) {

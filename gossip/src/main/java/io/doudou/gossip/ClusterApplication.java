@@ -4,7 +4,7 @@ import io.doudou.gossip.wire.Bytes;
 
 /**
  * Callbacks by which an application adds its own messages to gossip. They run on the member's event
- * loop, so they must not block, nor call the cluster, which throws if they do.
+ * loop, so they must not block, nor call the {@link Cluster}: most of its methods would throw.
  */
 public interface ClusterApplication {
 
@@ -26,6 +26,6 @@ public interface ClusterApplication {
     /** Receives the state of the other member's application; never empty. */
     default void merged(Bytes state, boolean joins) {}
 
-    /** Reports the round-trip time of a direct ping. */
+    /** Reports the round-trip time of a direct probe; not called for {@link Cluster#ping}. */
     default void answered(Member member, long roundTripNanos) {}
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The rate-limited logger of a cluster. Warnings that remote hosts can trigger are logged at most
- * once a minute for each kind and source. Used by the event loop only.
+ * once a minute for each kind and source. Used by the event loop only, except for {@link #warn}.
  */
 final class ClusterLog {
 
@@ -83,7 +83,7 @@ final class ClusterLog {
         return true;
     }
 
-    /** Logs an unexpected exception with its stack trace, at most once a minute. */
+    /** Logs an unexpected exception with its stack trace, at most once a minute for each origin. */
     void defect(Throwable defect) {
         var place = defect.getStackTrace();
         if (isNew("defect " + (place.length == 0 ? defect.getClass().getName() : place[0]))) {

@@ -43,8 +43,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Queries cluster members without joining. A member responds to a push/pull exchange with an empty
- * list by sending its whole list, and does not remember the caller.
+ * Queries cluster members without joining. A member that is sent an empty list in a push/pull
+ * exchange responds with its whole list, and does not remember the caller.
  *
  * <p>Every method blocks until the response or the timeout. Network errors are results, not
  * exceptions. No connection is kept. Thread-safe.

@@ -4,7 +4,7 @@ package io.doudou.gossip;
 public enum Drop {
     /** It came from a network that is not allowed. */
     NOT_ALLOWED,
-    /** An address that belongs to no member exceeded its rate limit. */
+    /** Addresses that belong to no member exceeded a rate limit, one alone or all together. */
     STRANGER_RATE,
     /** The system's buffer for outgoing datagrams is full. */
     SEND_BUFFER_FULL,

@@ -25,7 +25,7 @@ final class Entry {
     private @Nullable Member member;
     private @Nullable NodeState line;
 
-    /** Consecutive probes whose connection was refused by the member's machine. */
+    /** Probes since its last sign of life in which the member's machine refused a connection. */
     int refusals;
 
     /** The member is dead, and its machine refuses connections to its port. */

@@ -25,7 +25,7 @@ public sealed interface MemberEvent {
     /** The member left. */
     record MemberLeft(Member member) implements MemberEvent {}
 
-    /** The member was declared dead: suspected, and silent for too long. */
+    /** The member was declared dead: silent for too long, or its port refuses connections. */
     record MemberDied(Member member) implements MemberEvent {}
 
     /** The entry of the member was deleted, some time after it left or died. */

@@ -36,9 +36,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Membership {
 
-    /**
-     * A node that wakes up later than this was suspended; smaller delays happen on a busy machine.
-     */
+    /** A node that wakes up at least this late was suspended; a busy machine causes less delay. */
     private static final long STOOD_STILL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** How many gossip rounds a leaving node sends at once. */
@@ -184,7 +182,7 @@ public final class Membership {
     /**
      * Handles a message on a connection that another member opened.
      *
-     * @param from where it came from; the port is not that of a member
+     * @param from the other end of the connection; its port is not the member's gossip port
      * @return the response to send before closing
      */
     public Optional<StreamMessage> streamReceived(
@@ -214,16 +212,16 @@ public final class Membership {
     }
 
     /**
-     * Replaces the seed addresses, which are retried while no living member has them. The driver
-     * calls this whenever their names resolve differently.
+     * Replaces the seed addresses, which are retried while no living member has them. Call this
+     * again when the names of the seeds resolve differently.
      */
     public void seeds(List<Address> addresses) {
         reconnector.seeds(addresses);
     }
 
     /**
-     * Leaves the cluster. This node goes on responding and gossiping while its owner calls it,
-     * which should be for some time after {@link Notice.LeaveSpread}. A second call does nothing.
+     * Leaves the cluster. This node goes on responding and gossiping as long as the owner keeps
+     * calling; do that for some time after {@link Notice.LeaveSpread}. A second call does nothing.
      */
     public void leave(long nowNanos) {
         if (rules.isLeaving()) {
@@ -247,8 +245,8 @@ public final class Membership {
     }
 
     /**
-     * Changes the metadata of this node, and sends them to all members; after {@link #leave}, only
-     * with {@link #rejoin}.
+     * Changes the metadata of this node, and sends them to all members. After {@link #leave} they
+     * are not sent until {@link #rejoin}.
      *
      * @throws IllegalArgumentException over {@link Identity#META_BYTES_MAX}
      */

@@ -9,13 +9,13 @@ package io.doudou.gossip;
  * @param left members that have left and are still in the table
  * @param remembered addresses of former members that are still tried
  * @param healthScore 0 is healthy; see {@link Profile#awarenessMax}
- * @param queued changes that are still to be sent
+ * @param queued changes and application broadcasts that are still to be sent
  * @param probes finished probes
  * @param probesFailed those without any response
  * @param roundTripNanos the sum of all round trips of direct responses
  * @param roundTrips the number of direct responses
  * @param suspicions how often a member became suspect
- * @param refutations how often this node refuted its own suspicion or death
+ * @param refutations how often this node refuted a claim that it is suspect or dead
  * @param packetsSent datagrams
  * @param packetsSentBytes their bytes
  * @param packetsReceived datagrams
@@ -23,7 +23,7 @@ package io.doudou.gossip;
  * @param refusals datagrams, or parts of them, that could not be read
  * @param exchanges successful exchanges of whole lists
  * @param exchangesFailed failed ones
- * @param unanswered pings of unknown addresses that got no response because there were too many
+ * @param unanswered pings from or for unknown addresses that were ignored as too many
  * @param incompatible refused messages about members
  */
 public record MembershipStats(

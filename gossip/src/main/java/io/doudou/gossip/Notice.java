@@ -17,7 +17,7 @@ public sealed interface Notice {
     record JoinFailed(Address with, StreamFailure why) implements Notice {}
 
     /**
-     * Two nodes use one name; the first one keeps it.
+     * Two nodes use one name; the known one keeps it at least until it dies or leaves.
      *
      * @param existing the known one, which may be this node
      * @param other the address of the other one
@@ -42,7 +42,7 @@ public sealed interface Notice {
      */
     record MemberRefused(String name, Address address, String why) implements Notice {}
 
-    /** A member was refused because none of its protocol versions is supported. */
+    /** A member was refused because its protocol or delegate versions do not fit this node's. */
     record VersionsDiffer(String name, Versions theirs, Versions ours) implements Notice {}
 
     /** This process was suspended for a while; responses missed meanwhile do not count. */

@@ -8,8 +8,8 @@ import io.doudou.gossip.wire.StreamMessage;
 /**
  * The outputs of a {@link Membership}: to the network, and to the application.
  *
- * <p>Called from within its methods, on the thread that owns it, so implementations must not block,
- * throw, or call it.
+ * <p>The membership calls these methods from within its own, so implementations must not block,
+ * throw, or call the membership.
  */
 public interface Outlet {
 
@@ -23,7 +23,7 @@ public interface Outlet {
 
     /**
      * Opens a connection, sends one message and reads the response (all but user messages have
-     * one). The result is passed to {@link Membership#streamAnswered} or {@link
+     * one). The response or a failure is passed to {@link Membership#streamAnswered} or {@link
      * Membership#streamFailed}, in a later call, at the deadline at the latest.
      *
      * @param stream identifies the connection in that call
@@ -51,7 +51,7 @@ public interface Outlet {
     /** Other members tried the address of this node, and none of them reached it. */
     default void unreached(Address own) {}
 
-    /** Reports the round-trip time of a direct ping. */
+    /** Reports the round-trip time of a direct probe; not called for {@link Membership#ping}. */
     default void answered(Member member, long roundTripNanos) {}
 
     /**

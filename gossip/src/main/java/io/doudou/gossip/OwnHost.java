@@ -64,7 +64,7 @@ final class OwnHost {
     }
 
     /**
-     * The address; empty on a machine that has only loopback addresses.
+     * The address; empty if none is found that members of this cluster can use.
      *
      * @param timeout for DNS look-ups, after which the default route decides
      */

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds datagrams, and piggybacks as many membership changes on each as fit.
+ * Builds datagrams, and piggybacks on most of them as many membership changes as fit.
  *
- * <p>A part of each packet is reserved for application broadcasts, so that they get through while
- * many members change. Either kind may use the space that the other leaves.
+ * <p>While application broadcasts are queued, a part of the packet is reserved for them, so that
+ * they get through while many members change. They may also use the space that changes leave.
  */
 final class PacketSender {
 

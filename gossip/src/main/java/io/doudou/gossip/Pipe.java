@@ -11,7 +11,7 @@ final class Pipe {
     private final SocketChannel channel;
     private final SelectionKey key;
 
-    /** Shared by all connections of an event loop; empty between two rounds. */
+    /** Shared by all connections of an event loop; each read overwrites it. */
     private final ByteBuffer incoming;
 
     private ByteBuffer outgoing = ByteBuffer.allocate(0);

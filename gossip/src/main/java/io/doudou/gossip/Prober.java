@@ -136,7 +136,7 @@ final class Prober {
         parts.timers.set(tick, nowNanos + random.nextLong(intervalNanos));
     }
 
-    /** Probes this member as soon as the current probe is over. */
+    /** Makes this member the next one to be probed. */
     void hurry(Entry entry) {
         urgent = entry;
     }

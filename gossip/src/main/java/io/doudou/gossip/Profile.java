@@ -11,7 +11,7 @@ import java.time.Duration;
  *
  * @param probeInterval how often one other member is probed, and how long a probe may take
  * @param probeTimeout how long to wait for the response to a ping before other members ping, too
- * @param indirectChecks how many of them
+ * @param indirectChecks how many other members are asked to ping then
  * @param suspicionMultiplier a suspicion lasts at least this * max(1, log10 n) * probeInterval;
  *     this - 2 other members have to confirm it before the shortest time counts
  * @param suspicionMaxMultiplier without any confirmation it lasts this many times as long
@@ -25,10 +25,10 @@ import java.time.Duration;
  * @param pushPullInterval how often the whole list is exchanged with one random member, up to 32
  *     members; each doubling adds one interval
  * @param deadNodeReclaim after this time a dead member's name may come back at another address;
- *     zero: only once the entry is dropped
+ *     sooner if its port refuses connections; zero: only once the entry is dropped
  * @param streamTimeout the time for one exchange over a connection
  * @param reunionInterval how often one remembered address or seed without a live member is tried
- * @param quickEvidence whether a member whose process refuses connections twice, and responds to no
+ * @param quickEvidence whether a member whose machine refuses connections twice, and responds to no
  *     pings meanwhile, is declared dead before the end of its suspicion
  */
 public record Profile(
@@ -86,9 +86,9 @@ public record Profile(
                     .build();
 
     /**
-     * The default: a crash is known to all within 5 s in a cluster of 100 even while a tenth of all
-     * packets gets lost, a process that is suspended for 3 s stays a member, and such a cluster
-     * sends fewer bytes at rest than with {@link #LAN}.
+     * The default, except in the go-doudou dialect: a crash is known to all within 5 s in a cluster
+     * of 100 even while a tenth of all packets gets lost, a process that is suspended for 3 s stays
+     * a member, and such a cluster sends fewer bytes at rest than with {@link #LAN}.
      *
      * <p>At rest a node sends pings and full exchanges. Half of a probe's bytes are headers, so
      * their number counts: with an interval of 0.5 s headers alone outweigh what memberlist sends.
@@ -100,8 +100,8 @@ public record Profile(
      * all members: a retransmit multiplier of 6 leaves the chance that some member misses a change
      * below 1 in 10,000.
      *
-     * <p>The suspicion multiplier of 4 keeps the shortest suspicion at 3 s. Two and a half timeouts
-     * are less than the interval, so that the nacks of helpers arrive before a probe is judged.
+     * <p>The suspicion multiplier of 4 keeps the suspicion timeout at 3 s or more. Two and a half
+     * timeouts are less than the interval, so the helpers' nacks arrive before a probe is judged.
      */
     public static final Profile STANDARD =
             LAN.with()

@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Joins the cluster through its seeds: keeps trying until one has responded and while no other
- * member is known. Used by the event loop only.
+ * Joins the cluster through its seeds: keeps trying until one has responded, and again whenever no
+ * other member is known. Used by the event loop only.
  *
  * <p>The list of a seed is read before joining, because it shows the dialect: a cluster of another
  * dialect would list this member at an address that does not work.

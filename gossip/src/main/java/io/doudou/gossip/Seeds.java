@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Parses {@code GDD_MEM_SEED}. Host names are resolved each time they are used. */
+/** Parses {@code GDD_MEM_SEED}. Host names stay text; {@link SeedRounds} resolves them. */
 record Seeds(List<Seed> list) {
 
     private static final int SEEDS_MAX = 100;

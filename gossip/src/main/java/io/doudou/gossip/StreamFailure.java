@@ -8,9 +8,9 @@ public enum StreamFailure {
     TIMED_OUT,
     /** There is no route to the address, or its name does not resolve. */
     UNREACHABLE,
-    /** The other side closed the connection without a response. */
+    /** The other side closed the connection without a response, as it does for another label. */
     CLOSED,
-    /** The response cannot be read: another label, another key, or not a member at all. */
+    /** The response cannot be read: the other side has another key, or is not a member at all. */
     MALFORMED,
     /** This node has too many connections open. */
     TOO_MANY

@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /**
- * A subscription to cluster events. Its listener runs on its own thread, gets every event in order,
+ * A subscription to cluster events. Its listener runs on its own thread, gets the events in order,
  * may block, and may call the cluster. It is not called after closing; closing twice does no harm.
  *
  * <p>The listener is first called for all present members. One that falls too far behind skips
@@ -32,7 +32,7 @@ public final class Watch implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Watch.class.getName());
 
-    /** The backlog of events beyond which a listener gets only the net changes. */
+    /** The backlog of events at which a listener gets only the net changes. */
     static final int WAITING_MAX = 16_384;
 
     private final Consumer<? super MemberEvent> listener;

@@ -26,9 +26,7 @@ import java.util.SequencedMap;
  */
 final class Catalogs {
 
-    /**
-     * The size limit of the user state that this node sends; the rest waits for another exchange.
-     */
+    /** The size limit of the user state that this node sends; further catalogs are left out. */
     static final int STATE_BYTES_MAX = 256 * 1024;
 
     static final int CATALOGS_MAX = 1024;

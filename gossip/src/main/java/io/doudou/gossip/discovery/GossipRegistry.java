@@ -42,9 +42,9 @@ import java.util.Optional;
  * rare.
  *
  * The offers of all members are copied to a registry in memory, which serves look-ups and watches, so
- * these never wait for the network.
+ * these wait for the network only at the first use, which joins the cluster.
  *
- * There are two threads besides the callers: the listener of the cluster, and the reader of user state.
+ * Callers, the listener of the cluster and the reader of user state share one lock, this object.
  * The event loop of the cluster never takes the lock, because a caller that holds it may wait for the
  * loop.
  */
@@ -52,8 +52,8 @@ import java.util.Optional;
  * A registry without a server: services are announced by gossip. Thread-safe.
  *
  * <p>This node joins the cluster with the first use. When the last service is deregistered it
- * leaves, so that callers choose other nodes, and {@link #deregister} returns when the others know
- * it, or after {@code GDD_MEM_LEAVE_TIMEOUT}; this node still sees the others until it is closed.
+ * leaves, so that callers choose other nodes, and {@link #deregister} then waits as {@link
+ * Cluster#leave} does; this node still sees the others until it is closed.
  */
 public final class GossipRegistry implements Registry {
 
@@ -218,7 +218,7 @@ public final class GossipRegistry implements Registry {
                             .application(exchange)
                             .start();
             joined = new Joined(cluster, new LocalOffer(host(cluster.self()), meta));
-            // The next look-up finds them, even if the first event is late.
+            // The next look-up finds the present members, even if the first event is late.
             cluster.members().forEach(member -> changed(new MemberEvent.MemberJoined(member)));
             cluster.watch(this::changed);
         }

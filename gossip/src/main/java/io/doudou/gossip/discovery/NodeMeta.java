@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /**
  * The metadata of a member: go-doudou's JSON object with eight keys, which Go and Java nodes read.
- * Its free-form key {@code data} holds content for Java nodes only. The ninth key, {@code weight},
+ * Java nodes put their services into its free-form key {@code data}. The ninth key, {@code weight},
  * comes from go-doudou 0.8; older nodes ignore it.
  *
- * @param service the first service of the member; empty for one without services
+ * @param service the member's first service that has a base URL; empty without one
  * @param routeRootPath prefix of all its routes
  * @param port of its HTTP server; 0 without one
  * @param registeredAt RFC 3339 with seconds; Go refuses every other form

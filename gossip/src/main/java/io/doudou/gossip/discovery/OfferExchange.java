@@ -11,8 +11,8 @@ import java.util.concurrent.BlockingQueue;
 
 /**
  * Passes messages from the event loop of the cluster, which must not wait, to the registry, which
- * reads them on its own thread. Messages that arrive faster than they are read are dropped; they
- * come again with the next exchange.
+ * reads them on its own thread. Messages that arrive faster than they are read are dropped;
+ * catalogs come again with the next exchange.
  */
 final class OfferExchange implements ClusterApplication, AutoCloseable {
 

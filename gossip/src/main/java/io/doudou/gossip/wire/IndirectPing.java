@@ -6,7 +6,7 @@ package io.doudou.gossip.wire;
  * @param sequence unsigned 32 bits, repeated in the response
  * @param node the name of the member to ping
  * @param target its address; port 0 means the port of the receiver itself
- * @param nackWanted whether to send a {@link Nack} without a response in time
+ * @param nackWanted whether to send a {@link Nack} if the target does not respond in time
  * @param source where the result goes
  */
 public record IndirectPing(

@@ -8,7 +8,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads MessagePack from an array, and accepts everything that decoders in Go accept.
+ * Reads MessagePack from an array, about as leniently as decoders in Go.
  *
  * <p>It throws no exceptions: it records the first problem, reads everything afterwards as zero,
  * and the caller checks {@link #refusal} at the end. Memory is never allocated for a declared

@@ -46,7 +46,7 @@ public enum Refusal {
     /** Hosts are written in another {@link Dialect}. Never reported: that has its own warning. */
     DIALECT_DIFFERS("hosts are written in another dialect"),
 
-    /** The {@link Versions} do not overlap. Never reported: that has its own warning. */
+    /** The {@link Versions} do not fit. Never reported: that has its own warning. */
     VERSIONS_DIFFER("the protocol versions do not fit");
 
     private final String sentence;

@@ -99,7 +99,7 @@ public final class StreamReader {
         return progress;
     }
 
-    /** The buffer at most doubles, whatever length was declared. */
+    /** The buffer grows only with the bytes that arrive, whatever length was declared. */
     private void take(ByteBuffer bytes) {
         int room = limits.streamBytesMax() - length;
         int count = Math.min(room, bytes.remaining());
