@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * The two sockets of one IP version: one on port 5353, which all programs of a machine share, and
- * one on a private port for responses, so that no other program gets them.
+ * one on a private port for sending queries, so that no other program gets their responses.
  */
 final class Family implements AutoCloseable {
 

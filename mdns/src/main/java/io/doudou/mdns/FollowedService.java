@@ -27,7 +27,7 @@ final class FollowedService {
     /** When any query was last sent. */
     long askedNanos;
 
-    /** When a node last responded or announced itself; before {@link #searchedNanos}: not since. */
+    /** When a node last responded or announced itself; before {@link #searchedNanos} if never. */
     long heardNanos;
 
     /** Whether a goodbye for a node arrived, which may be forged. */
@@ -36,7 +36,7 @@ final class FollowedService {
     /** Whether a warning was logged that not all of its nodes are kept. */
     boolean isWarned;
 
-    /** When the next query is sent, and the nodes that have not responded are counted. */
+    /** When missed responses are counted next, and another query may be sent. */
     long nextNanos;
 
     FollowedService(String name, long now) {

@@ -59,8 +59,8 @@ record Interfaces(List<NetworkInterface> heard, List<NetworkInterface> spoken) {
     }
 
     /**
-     * Whether an address is on a local network (RFC 6762, 11). Responses to other addresses could
-     * be abused to flood them.
+     * Whether an address is private or on a local network (RFC 6762, 11). Responses to other
+     * addresses could be abused to flood them.
      */
     boolean isNear(InetAddress address) {
         return address.isLoopbackAddress()

@@ -34,16 +34,16 @@ import java.util.random.RandomGenerator;
  * the whole timeout if there are none. If the service is also watched, the first response is
  * enough, because the watch adds the others: clients watch, so their first call is sent as soon as
  * one node is known. From then on look-ups read an in-memory registry, which is kept up to date
- * until a minute after the service's last use.
+ * until a minute after the service's last use; if it has no node, they query at most once a second.
  */
 /**
  * A registry without a server: services are announced and looked up on the local network by
  * multicast DNS. It uses go-micro's records, so that programs of both frameworks find each other.
  * Thread-safe.
  *
- * <p>Sockets are opened at the first use. Look-ups find a registered node at once, and remote
- * watches within a second. A deregistered node sends a goodbye; a crashed one is removed after
- * {@code GDD_MDNS_REFRESH} plus three seconds.
+ * <p>Sockets are opened at the first use. A registered node responds to queries at once, and
+ * announces itself to other programs within a second. A deregistered node sends a goodbye; a
+ * crashed one is removed within {@code GDD_MDNS_REFRESH} plus three seconds.
  */
 public final class MdnsRegistry implements Registry {
 
@@ -167,7 +167,7 @@ public final class MdnsRegistry implements Registry {
         return new FollowingWatch(view.watch(name), () -> unwatched(name));
     }
 
-    /** {@inheritDoc} It is an address of the interfaces in {@code GDD_MDNS_INTERFACES}. */
+    /** {@inheritDoc} It belongs to an interface in {@code GDD_MDNS_INTERFACES}, if that is set. */
     @Override
     public Optional<String> host() {
         var names = settings.get(MdnsOptions.INTERFACES);

@@ -154,7 +154,7 @@ final class RemoteNodes {
         return inDomain.substring(0, inDomain.length() - service.name.length() - 1);
     }
 
-    /** Removes a node that this program announces itself from now on. */
+    /** Stops tracking a remote node, because this program now announces one with that id. */
     void disown(String service, String id) {
         var known = followed.get(service);
         if (known != null && known.nodes.remove(id) != null) {

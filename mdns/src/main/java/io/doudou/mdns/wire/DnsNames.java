@@ -26,7 +26,7 @@ public final class DnsNames {
     /**
      * The bytes of its labels, from left to right.
      *
-     * @throws IllegalArgumentException when a label is empty or too long, or the whole name is
+     * @throws IllegalArgumentException when a label is empty, or a label or the name too long
      */
     static List<byte[]> labels(String name) {
         var labels = new ArrayList<byte[]>();

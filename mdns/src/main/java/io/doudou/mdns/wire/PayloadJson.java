@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * go-micro's JSON in a TXT record. Keys are written in the order of its 2016 release, with null for
- * empty values; they are read in any order, with either case of the first letter.
+ * empty lists and maps; they are read in any order, with either case of the first letter.
  */
 final class PayloadJson {
 

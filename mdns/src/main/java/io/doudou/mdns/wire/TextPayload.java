@@ -19,7 +19,7 @@ import java.util.zip.Inflater;
  * The description of a node in go-micro's TXT record: JSON, compressed by zlib, in hexadecimal, cut
  * into pieces of 255 characters.
  *
- * @param service its name
+ * @param service the name of the node's service
  * @param version any text
  * @param endpoints its operations
  * @param metadata of the node
