@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks the invariants after every step of a simulation, and records violations.
+ * Checks the invariants of a simulation, at events or at intervals, and records violations.
  *
  * <p>An incarnation never decreases; packets, tables, queues and scores stay within their limits;
  * no timer is overdue after a wake-up; no node considers itself dead; a living and connected member

@@ -60,7 +60,7 @@ final class Figures {
     /**
      * The first ten virtual minutes: the cluster forms, and then stays idle.
      *
-     * @param formedSeconds from the last start until every member knew all others
+     * @param formedSeconds from the end of the start phase until every member knew all others
      * @param packetBytes UDP bytes per node and second, in the second half
      * @param streamBytes TCP bytes, measured likewise
      * @param wallSeconds the elapsed real time
@@ -121,7 +121,7 @@ final class Figures {
                 .orElse(Double.NaN);
     }
 
-    /** Starts all nodes; returns the time from the last start until the cluster has converged. */
+    /** Starts all nodes within {@link #FORMING}; returns the seconds from then to convergence. */
     double form() {
         start();
         for (int i = 1; i < size; i++) {

@@ -49,7 +49,7 @@ final class NodeProcess {
     /** During a partition, processes of different groups do not reach each other. */
     int group;
 
-    /** When it was last disturbed: by a suspension, a cut, or a forged death. */
+    /** When it was last disturbed: its start, a suspension, a network fault, a forged death. */
     long disturbedNanos;
 
     /** The state of a process. */

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Injects random faults, derived from a seed, into a small cluster. Every step is checked; then all
- * faults end, and all members must agree.
+ * Injects random faults, derived from a seed, into a small cluster. Invariants are checked; then
+ * all faults end, and all members must agree.
  */
 final class Scenario {
 

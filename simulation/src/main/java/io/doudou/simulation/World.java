@@ -31,7 +31,7 @@ final class World {
     /** The limit of every member list, and so the largest cluster that can be measured. */
     static final int MEMBERS_MAX = 20_000;
 
-    /** Up to this size everything is checked at every step. */
+    /** Up to this many processes, incarnations are checked and TCP bytes are counted exactly. */
     private static final int THOROUGH_MAX = 64;
 
     /** The usual size of a service's metadata. */

@@ -5,7 +5,7 @@
  * <p>A seed determines the whole run: a {@link io.doudou.simulation.World} with {@link
  * io.doudou.simulation.NodeProcess processes} that communicate over a {@link
  * io.doudou.simulation.Network}. A {@link io.doudou.simulation.Scenario} causes faults while a
- * {@link io.doudou.simulation.Checker} checks every step, then ends them and demands agreement.
+ * {@link io.doudou.simulation.Checker} checks invariants, then ends them and demands agreement.
  * {@link io.doudou.simulation.Figures} measures how fast changes spread. Not shipped; sees {@code
  * gossip}. Begin with {@code World}.
  */
