@@ -48,7 +48,7 @@ import java.util.stream.IntStream;
  * class NatsBrokerContractTest extends BrokerContract {
  *     @Override
  *     protected Broker open() {
- *         return new NatsBroker(server.settings());
+ *         return NatsBroker.open(server.settings(), Ticker.system(), new Random(1));
  *     }
  * }
  * }</pre>
@@ -547,7 +547,7 @@ public abstract class BrokerContract {
         return subscription;
     }
 
-    /** Called after each subscription: returns when the {@link #publisher} sees it. */
+    /** Called after each subscription; override it to wait until {@link #publisher} sees that. */
     protected void subscribed(String topic) throws Exception {}
 
     private void publish(int count) {

@@ -71,7 +71,7 @@ public final class Browser implements AutoCloseable {
 
     /**
      * A new browser that keeps its files in {@code folder}, which should be empty. The test is
-     * skipped where no browser is installed.
+     * skipped where no browser is installed; with {@code CI=true} it fails.
      */
     public static Browser open(Path folder) throws Exception {
         return new Browser(folder);
@@ -123,7 +123,7 @@ public final class Browser implements AutoCloseable {
         return result instanceof Map<?, ?> value ? String.valueOf(value.get("value")) : "";
     }
 
-    /** Blocks until a script evaluates to true. */
+    /** Blocks until a script evaluates to true; fails after a minute. */
     public void await(String script) throws Exception {
         await(() -> eval(script).equals("true"), script);
     }

@@ -54,8 +54,8 @@ public final class CapturedEvents<T> {
     }
 
     /**
-     * The next event of this type; earlier events of other types are skipped. Waits for it up to 20
-     * seconds, because events arrive after the call that published them has returned.
+     * The next event of this type; earlier events of other types are discarded. Waits up to 20
+     * seconds for each, because events arrive after the call that published them has returned.
      *
      * @throws AssertionError naming what has arrived instead
      */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A real database server on a free port of this machine, in an empty folder of its own. It does not
- * make data durable, so it starts and works quickly. Thread-safe.
+ * make data durable, so it starts and works quickly. Thread-safe, except for {@link #restart}.
  *
  * <pre>{@code
  * try (var server = DatabaseServer.postgres()) {
@@ -210,7 +210,7 @@ public final class DatabaseServer implements AutoCloseable {
         return url.replace("DATABASE", url.startsWith("jdbc:postgresql") ? "postgres" : "mysql");
     }
 
-    /** Kills the server, as if its machine had failed; {@link #restart} starts it again. */
+    /** Kills the server as {@code kill -9} does; {@link #restart} starts it again. */
     public void kill() {
         var all = Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
         all.forEach(ProcessHandle::destroyForcibly);

@@ -39,8 +39,8 @@ public final class LogLines extends Handler implements AutoCloseable {
     }
 
     /**
-     * The lines with {@code part} in them, in the form {@code WARNING the disk is full}. Other
-     * tests may have the same class log at the same time.
+     * The lines with {@code part} in them, in the form {@code WARNING the disk is full}. Choose a
+     * specific part: other tests may use the same logger at the same time.
      */
     public synchronized List<String> with(String part) {
         return lines.stream().map(LogLines::text).filter(line -> line.contains(part)).toList();
@@ -55,7 +55,7 @@ public final class LogLines extends Handler implements AutoCloseable {
         return line.getLevel() + " " + new SimpleFormatter().formatMessage(line);
     }
 
-    /** Waits, with a timeout, for the first line that contains {@code part}. */
+    /** Waits up to ten seconds for the first line that contains {@code part}. */
     public synchronized LogRecord await(String part) throws InterruptedException {
         var clock = Ticker.system();
         var end = clock.nanos() + PATIENCE.toNanos();

@@ -40,7 +40,7 @@ import java.util.function.IntConsumer;
  * class ConsulRegistryContractTest extends RegistryContract {
  *     @Override
  *     protected Registry open() {
- *         return new ConsulRegistry(server.settings());
+ *         return new ConsulRegistry(server.settings(), Ticker.system(), new Random(1));
  *     }
  * }
  * }</pre>

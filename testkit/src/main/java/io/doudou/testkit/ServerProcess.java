@@ -86,7 +86,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until a local port accepts connections; fails as {@link #await} does, but later. */
+    /** Like {@link #await}, but waits up to five minutes for a local port to accept connections. */
     public void awaitPort(int port) {
         var address = "127.0.0.1:" + port;
         await(LISTENING, () -> Reach.of(address, Duration.ofSeconds(1)) == Reach.REACHED);

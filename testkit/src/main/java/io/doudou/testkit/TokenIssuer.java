@@ -111,7 +111,7 @@ public final class TokenIssuer implements AutoCloseable {
         personRoles = List.of(roles);
     }
 
-    /** Stops responding until {@link #comeBack}. */
+    /** Closes its port, so that connections are refused until {@link #comeBack}. */
     public synchronized void goAway() {
         if (server != null) {
             server.stop(0);

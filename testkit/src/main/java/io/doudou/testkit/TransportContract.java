@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * <pre>{@code
  * class NatsTransportContractTest extends TransportContract {
  *     protected Transport open() {
- *         return new NatsTransport(server.url());
+ *         return new NatsTransport(server.settings(), Ticker.system(), new Random(1));
  *     }
  * }
  * }</pre>
