@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /**
  * Delivers published messages to the subscribers of their topic. All methods may block and are
  * thread-safe. A network failure is a {@link io.doudou.fault.ServiceException}. After {@link
- * #close} every other method throws {@link IllegalStateException}.
+ * #close} publishing and subscribing throw {@link IllegalStateException}.
  *
  * <pre>{@code
  * broker.subscribe("orders", delivery -> bill(delivery.message()), Terms.queue("billing"));
@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>Each subscription without a queue gets every message of its topic, and so does each queue,
  * whose members share them. A subscription gets one message at a time, and each publisher's
- * messages in publishing order. A message is delivered at least once, so receivers must be
- * idempotent.
+ * messages in publishing order, unless their {@linkplain Message#KEY keys} differ. A message may be
+ * delivered more than once, so receivers must be idempotent.
  */
 public interface Broker extends AutoCloseable {
 
@@ -27,12 +27,12 @@ public interface Broker extends AutoCloseable {
     int TOPIC_CHARS_MAX = 255;
 
     /**
-     * Publishes a message; returns when the broker has accepted it for all current subscribers.
-     * Without subscribers it does nothing. Metadata, request id and trace of the current call are
+     * Publishes a message; returns when the broker has accepted it for all current subscribers. It
+     * succeeds without subscribers, too. Metadata, request id and trace of the current call are
      * sent along.
      *
-     * <p>While a subscriber is too slow the publisher waits, up to the broker's timeout and never
-     * past the deadline of the current call.
+     * <p>While a subscriber is too slow the publisher may have to wait, up to the broker's timeout
+     * and never past the deadline of the current call.
      *
      * @throws io.doudou.fault.Unreachable when no subscriber gets the message: publishing it again
      *     is safe
@@ -43,7 +43,7 @@ public interface Broker extends AutoCloseable {
 
     /**
      * Subscribes to a topic: {@code receiver} gets the messages that are published from now on, on
-     * a thread of the broker.
+     * a thread of the broker. A queue may also hold earlier ones.
      *
      * @param terms the queue to join, if any, and the retry policy
      * @throws IllegalArgumentException when the topic is blank or too long

@@ -52,7 +52,7 @@ public final class Courier implements AutoCloseable {
     public enum Outcome {
         /** The receiver has processed the message. */
         ACKNOWLEDGED,
-        /** The last attempt failed, and the message was published as a dead letter. */
+        /** The last attempt failed; the message was logged, and if possible is a dead letter. */
         GIVEN_UP,
         /** The dispatcher was closed or interrupted first; another one may deliver the message. */
         RETURNED

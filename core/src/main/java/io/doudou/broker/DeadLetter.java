@@ -16,9 +16,7 @@ public final class DeadLetter {
     /** The header with the original topic. */
     public static final String TOPIC = "Dead-Topic";
 
-    /**
-     * The header with the queue that could not process it; absent when the subscription had none.
-     */
+    /** The header with the queue of the subscription that failed; absent without a queue. */
     public static final String QUEUE = "Dead-Queue";
 
     /** The header with the failure of the last attempt. */

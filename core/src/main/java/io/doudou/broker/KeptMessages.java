@@ -35,8 +35,8 @@ public final class KeptMessages implements AutoCloseable {
     /**
      * Creates a dispatcher.
      *
-     * @param terms without a queue, {@link #close} interrupts the receiver at once: process queued
-     *     messages first
+     * @param terms without a queue, {@link #close} interrupts the receiver at once, so deliver
+     *     pending messages before closing
      */
     public KeptMessages(Courier.Office office, String topic, Receiver receiver, Terms terms) {
         this.office = office;
@@ -62,7 +62,7 @@ public final class KeptMessages implements AutoCloseable {
         return isRefused;
     }
 
-    /** Publishes a dead letter; returns whether to acknowledge its message. */
+    /** Publishes a dead letter; returns true to acknowledge its message, and throws on failure. */
     public boolean isBuried(String deadTopic, Message letter) {
         publishDeadLetter(deadTopic, letter);
         return !isUnpublished;

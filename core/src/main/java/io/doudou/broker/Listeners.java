@@ -65,7 +65,7 @@ public final class Listeners {
      * Adds a receiver of values in JSON or in the encoding of the message's content type; a body
      * that cannot be read is a dead letter.
      *
-     * @param shapes message descriptors of the topic, used for encodings other than JSON
+     * @param shapes message descriptors of the topic, for other encodings and protobuf's JSON
      */
     public <T> Listeners json(
             String topic,

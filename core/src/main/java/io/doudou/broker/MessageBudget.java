@@ -32,7 +32,7 @@ public final class MessageBudget {
     }
 
     /**
-     * Returns the process-wide budget, which is proportional to the JVM's memory. All brokers and
+     * Returns the process-wide budget, which is proportional to the JVM's memory. Brokers and
      * transports share it, because they share the heap.
      */
     public static MessageBudget ofMemory() {

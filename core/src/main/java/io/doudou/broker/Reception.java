@@ -47,7 +47,7 @@ public final class Reception {
         worker.hindered(String.valueOf(why.getMessage()));
     }
 
-    /** Records a failure, and waits before the next attempt, longer each time. */
+    /** Records a failure, and waits before the next attempt, longer each time, up to a second. */
     public void failedAndPause(Exception why) throws InterruptedException {
         failed(why);
         var now = pause;

@@ -10,8 +10,8 @@ public interface Subscription extends AutoCloseable {
      * Ends the subscription: stops accepting messages, waits up to {@link Terms#drain()} for the
      * running delivery, then interrupts it. Queued messages go to the other members of the queue;
      * the last member, or a subscription without a queue, first processes them within the same
-     * limit. When the receiver itself calls this, it returns at once, and no delivery follows. A
-     * second call does nothing.
+     * limit, unless the broker stores them. When the receiver itself calls this, it returns at
+     * once, and no delivery follows. A second call does nothing.
      */
     @Override
     void close();

@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param backoff the delay before the first retry, doubled for each further one; half is jitter
  * @param backoffMax the maximum delay between attempts
  * @param timeLimit the timeout of one attempt, after which the receiver is interrupted
- * @param waitingMax how many messages may be queued before publishers block; a queue uses the value
- *     of its first member
+ * @param waitingMax how many messages may be buffered; further ones wait at the broker, or their
+ *     publishers block. An in-memory queue uses the value of its first member
  * @param drain how long closing waits for pending messages
  */
 public record Terms(

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The context of the current call: deadline, request id, trace and metadata. Immutable. A handler's
- * outgoing calls inherit it, as do threads forked with structured concurrency.
+ * outgoing calls inherit it, as do threads forked with structured concurrency, but no others.
  *
  * @param requestId identifies the request in the logs of all services; empty outside of a call
  * @param deadlineNanos when the caller stops waiting, on the scale of {@link

@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * The metadata map of a {@link CallScope}, with the caller attached. Programs build new scopes from
- * the components of another, for their own threads for example, so the caller has to travel inside
- * one of the components. As a map, and when sent, it contains only the metadata.
+ * the record components of another, for their own threads for example, so the caller has to travel
+ * inside one of the components. As a map, and when sent, it contains only the metadata.
  */
 final class CalledMetadata extends AbstractMap<String, String> {
 

@@ -13,7 +13,8 @@ import java.util.Set;
  * The authenticated user or program (the principal) on whose behalf a call is made. Immutable, and
  * part of the {@link CallScope}: handlers get it from {@link #current}.
  *
- * <p>{@code toString} never shows the credentials, which typed clients forward to other services.
+ * <p>{@code toString} never shows the credentials, which typed clients may forward to other
+ * services.
  */
 public final class Caller {
 
@@ -81,8 +82,8 @@ public final class Caller {
     }
 
     /**
-     * Returns a copy with the {@code Authorization} header that typed clients send to other
-     * services on the caller's behalf.
+     * Returns a copy with the {@code Authorization} header that typed clients send on the caller's
+     * behalf to the services that {@code GDD_LOGIN_FORWARD} allows.
      */
     public Caller withAuthorization(String value) {
         return new Caller(name, roles, claims, value);

@@ -55,7 +55,7 @@ public interface JsonCodec<T extends @Nullable Object> {
         };
     }
 
-    /** Returns a codec that rejects null, even where it would be read as an empty value. */
+    /** Returns a codec that rejects null in requests, even where it would be read as empty. */
     static <T extends @Nullable Object> JsonCodec<T> notNull(JsonCodec<T> codec) {
         JsonCodec<T> refusing =
                 of(

@@ -10,7 +10,7 @@ public abstract class JsonObject {
     protected JsonObject() {}
 
     /**
-     * Advances to the next known field. Unknown fields are skipped; a duplicate is a problem.
+     * Advances to the next known field. By default, skips unknown ones and reports duplicates.
      *
      * @return the index of the field in its {@link JsonFields}, or -1 at the end of the object,
      *     where missing required fields are recorded as problems

@@ -30,7 +30,7 @@ import java.util.Set;
  *       RFC 8259 allows.
  *   <li>{@code null} in the place of a list, a map or bytes is an empty one: programs in Go write
  *       it so.
- *   <li>A field or map key that appears twice is a problem; an unknown name is skipped.
+ *   <li>By default, a duplicate field or map key is a problem, and an unknown name is skipped.
  * </ul>
  *
  * <p>Subclasses may read another encoding as if it were JSON, so that generated codecs read it
@@ -58,7 +58,7 @@ public abstract class JsonReader {
         return JsonTextReader.read(json, name, codec::read, problems, true, Values.of(codec));
     }
 
-    /** Reads a whole document of a type that is never written. */
+    /** Reads a whole document with only the reading half of a codec. */
     public static <T extends @Nullable Object> T read(
             byte[] json, String name, JsonCodec.Read<T> codec, Problems problems) {
         return JsonTextReader.read(json, name, codec, problems, true, Values.EXACT);

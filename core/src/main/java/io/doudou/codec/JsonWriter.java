@@ -28,7 +28,7 @@ public abstract class JsonWriter {
         return out.finish();
     }
 
-    /** Serializes a value of a type that is never read. */
+    /** Serializes a value with only the writing half of a codec. */
     public static <T extends @Nullable Object> byte[] write(JsonCodec.Write<T> codec, T value) {
         var out = JsonTextWriter.begin();
         codec.write(out, value);

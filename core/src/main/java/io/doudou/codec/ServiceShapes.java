@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * The descriptors of all messages and enums of one service, and which of them its procedures and
- * topics use: the content of a {@code .proto} file. Immutable. Generated classes create it when an
- * encoding other than JSON is first used.
+ * topics use: the content of a {@code .proto} file. Immutable. Generated classes create it when it
+ * is first needed.
  */
 public final class ServiceShapes {
 

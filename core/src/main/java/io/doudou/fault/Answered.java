@@ -1,8 +1,8 @@
 package io.doudou.fault;
 
 /**
- * An exception that determines the response when a handler throws it. Others become a 500 without
- * details.
+ * An exception that determines the response when a handler throws it. Other exceptions, except a
+ * {@link ServiceException}, usually become a 500 without details.
  */
 public interface Answered {
 

@@ -29,10 +29,7 @@ public final class Problems {
         }
     }
 
-    /**
-     * The number of problems so far; a decoder compares it before and after to see whether it
-     * failed.
-     */
+    /** The number of problems so far; a decoder has failed if it has raised this number. */
     public int count() {
         return count;
     }

@@ -36,7 +36,7 @@ public final class LateNodes {
     }
 
     /**
-     * Makes a call, retrying while it fails with {@link Unreachable}.
+     * Makes a call; retries after {@link Unreachable} only if the connection was just restored.
      *
      * @param call receives the remaining time
      */

@@ -8,7 +8,7 @@ import java.time.Duration;
  * The TTL of a registration, and the interval of its renewals (heartbeats).
  *
  * @param ttl how long a registration lasts without a renewal
- * @param interval how often it is renewed; shorter, so that it never ends while the node is alive
+ * @param interval the longest time between two renewals; shorter than the TTL
  */
 public record Lease(Duration ttl, Duration interval) {
 

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * An operation of a service, as registries list it.
  *
- * @param name {@code PageUsers}
+ * @param name interface and method: {@code Greeter.Hello}
  * @param request the type of its request
  * @param response the type of its response
  * @param metadata such as {@code method}, {@code path}, {@code stream}

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Serializes endpoints like go-micro's registries: {@code name}, {@code request}, {@code response}
- * and {@code metadata} are always written, as {@code null} if empty. Keys are read in any order,
- * capitalized or not. Stateless.
+ * and {@code metadata} are always written, the last three as {@code null} if empty. Keys are read
+ * in any order, capitalized or not. Stateless.
  */
 public final class EndpointJson {
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * Several registries as one, so that a fleet can move from one to another without an outage. An
- * operation fails only if it fails in all of them.
+ * outage fails an operation only if it affects all of them.
  */
 final class MergedRegistry implements Registry {
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Serializes services as JSON, like go-micro's text-based registries. Every key is written, as
- * {@code null} if empty; keys are read in any order, capitalized or not. Stateless.
+ * Serializes services as JSON, like go-micro's text-based registries. Every key is written, an
+ * empty list or map as {@code null}; keys are read in any order, capitalized or not. Stateless.
  */
 public final class MicroJson {
 

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * Registers and finds the nodes of services. All methods may block on the network and are
  * thread-safe; a failure there is a {@link io.doudou.fault.ServiceException}. After {@link #close}
- * every other method throws {@link IllegalStateException}.
+ * the methods that register, find or watch nodes throw {@link IllegalStateException}.
  */
 public interface Registry extends AutoCloseable {
 
@@ -47,7 +47,7 @@ public interface Registry extends AutoCloseable {
     List<String> list();
 
     /**
-     * Watches one service. The first {@link Watch#next} returns the current nodes at once.
+     * Watches one service. The first {@link Watch#next} returns the current nodes, once known.
      *
      * @param name of the service
      */
@@ -86,9 +86,7 @@ public interface Registry extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * Removes all registrations of this process and ends all watches. A second call does nothing.
-     */
+    /** Removes this process's registrations and ends all watches. A second call does nothing. */
     @Override
     void close();
 
@@ -99,8 +97,8 @@ public interface Registry extends AutoCloseable {
 
     /**
      * Combines several registries: registers in all of them, and finds the nodes of any; for a
-     * duplicate node the first registry wins. A failure of one registry is only logged while
-     * another works. Closing the result closes them all.
+     * duplicate node the first registry wins. While one registry works, an outage of another is
+     * logged and not thrown. Closing the result closes them all.
      *
      * @param registries at least one
      */

@@ -4,8 +4,8 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 
 /**
- * Decides which nodes of a service may be chosen. Called for each node when the registry has a
- * change, never during a call. Stateless and thread-safe.
+ * Decides which nodes of a service may be chosen. Called for each node at a client's first call and
+ * when the registry has a change, not for every call. Stateless and thread-safe.
  *
  * <pre>{@code
  * NodeFilter.version("2.1").and(NodeFilter.label("zone", "west"))

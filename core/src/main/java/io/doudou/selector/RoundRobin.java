@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Round robin: the call counts of two nodes differ by at most one, with any number of threads. */
+/** Round robin: without retries, call counts differ by at most one, with any number of threads. */
 final class RoundRobin implements Selector {
 
     private final AtomicInteger calls = new AtomicInteger();

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * The load balancing of one client: a node filter and a selector. Immutable apart from the
- * selector's state; do not share it between clients.
+ * selector's state; do not share a selector between clients.
  *
  * <pre>{@code
  * var west = Selection.among(NodeFilter.label("zone", "west"));

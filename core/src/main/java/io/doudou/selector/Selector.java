@@ -20,10 +20,10 @@ public interface Selector {
     /**
      * Returns one of {@code nodes}.
      *
-     * @param nodes the candidates, as the registry knows them now; at least one. The same list
-     *     object is passed as long as they do not change.
-     * @param tried ids of nodes that already failed for this call; chosen only when no other is
-     *     left
+     * @param nodes the candidates; at least one. Usually the same list object is passed as long as
+     *     they do not change.
+     * @param tried ids of nodes that failed for this call or are unhealthy; chosen only when no
+     *     other is left
      */
     Node select(List<Node> nodes, Set<String> tried);
 
@@ -35,9 +35,9 @@ public interface Selector {
 
     /** The result of an attempt. */
     enum Outcome {
-        /** The node responded, possibly with a client error (4xx). */
+        /** No failure of the node: it responded, even with a 4xx, or the call was cancelled. */
         ANSWERED,
-        /** The node responded with a server error (5xx). */
+        /** The node responded with a server error (5xx), unreadably, or not in time. */
         FAILED,
         /** The node could not be reached, or went away during the call. */
         UNREACHABLE
@@ -62,8 +62,8 @@ public interface Selector {
     }
 
     /**
-     * Chooses the same node for the same key while it is alive, for services that cache data by
-     * key. Calls without the key use round robin.
+     * Chooses the same node for the same key while the nodes do not change, for services that cache
+     * data by key. Calls without the key use round robin.
      *
      * @param metadata the name under which the call scope holds the key: {@code x-user-id}
      */

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the component of a {@link Topic}'s event that is its ordering key: events with the same key
- * keep their order, while others may be delivered in parallel. The key is sent in the header {@link
- * io.doudou.broker.Message#KEY}.
+ * Names the record component of a {@link Topic}'s event that is its ordering key: events with the
+ * same key keep their order, while others may be delivered in parallel. The key is sent in the
+ * header {@link io.doudou.broker.Message#KEY}.
  *
  * <pre>{@code
  * @Topic("orders")
@@ -22,6 +22,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.CLASS)
 public @interface Key {
 
-    /** The name of the component. */
+    /** The name of the record component. */
     String value();
 }

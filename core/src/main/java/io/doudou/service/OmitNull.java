@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Omits a null component from the JSON object instead of writing {@code null}, and rejects {@code
- * null} in requests. On a record it applies to all components.
+ * Omits a null record component from the JSON object instead of writing {@code null}, and rejects
+ * {@code null} in requests. On a record it applies to all components.
  *
  * <pre>{@code
  * @OmitNull

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the component that collects all unknown members of a JSON object, in document order: {@code
- * record Item(String id, @OtherMembers Map<String, Object> more) {}}.
+ * Marks the record component that collects all unknown members of a JSON object, in document order:
+ * {@code record Item(String id, @OtherMembers Map<String, Object> more) {}}.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * A result with a custom status and headers, for cases that {@link Created} and {@link Status} do
- * not cover. The typed client returns the same reply. Immutable.
+ * not cover. Over HTTP, the typed client returns the same reply. Immutable.
  *
  * <pre>{@code
  * return Reply.of(book).withTag(book.version()).with("Cache-Control", "max-age=60");
@@ -48,7 +48,7 @@ public record Reply<T extends @Nullable Object>(int status, List<Header> headers
         return new Reply<>(200, List.of(), value);
     }
 
-    /** Creates a reply without a body. */
+    /** Creates a reply with status 204 and no body. */
     public static Reply<@Nullable Void> empty() {
         return new Reply<>(204, List.of(), null);
     }

@@ -14,7 +14,7 @@ import java.nio.file.StandardCopyOption;
 public interface Upload {
 
     /**
-     * The name that the caller gave, reduced to its last segment; never a path. It is still
+     * The name that the caller gave; the server reduces a path to its last segment. It is still
      * untrusted input: validate it before using it as a file name.
      */
     String fileName();

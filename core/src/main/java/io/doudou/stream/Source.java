@@ -7,8 +7,8 @@ import java.util.function.Function;
 
 /**
  * A stream of values: the result of a method that streams, or the values that a caller sends to it.
- * Reading blocks, and provides back-pressure: a value is produced when the reader asks for it. One
- * thread reads; any thread may close. The reader must close it, because until then it holds a
+ * Reading blocks, and provides back-pressure: the producer waits for a slow reader. One thread
+ * reads; any thread may close. The reader must close it, because until then it may hold a
  * connection.
  *
  * <pre>{@code
@@ -57,7 +57,7 @@ public interface Source<T> extends Iterable<T>, AutoCloseable {
      * A source of the values that {@code producer} puts into its sink. The producer runs on a
      * virtual thread of its own from the first read on, in the reader's call scope, waits in {@link
      * Sink#put} until the reader asks for the value, and is interrupted when the source is closed.
-     * The reader gets its exceptions.
+     * The reader gets the producer's exception, a checked one in an {@link IllegalStateException}.
      */
     static <T> Source<T> from(Producer<T> producer) {
         return new ProducedSource<>(producer);

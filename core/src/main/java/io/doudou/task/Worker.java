@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A thread that repeats one task until {@link #close} is called, whatever exceptions it throws. A
+ * A thread that repeats one task from {@link #start} to {@link #close}, whatever the task throws. A
  * registry, broker or transport creates its workers with its {@link Workers}.
  *
  * <pre>{@code

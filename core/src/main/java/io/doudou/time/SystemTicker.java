@@ -3,7 +3,7 @@ package io.doudou.time;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The machine's clock; the one place that reads it. */
+/** The machine's clock. */
 enum SystemTicker implements Ticker {
     INSTANCE;
 

@@ -31,7 +31,7 @@ public interface Conversation extends AutoCloseable {
      * @throws io.doudou.fault.Unknown when the other side closed, failed or vanished
      * @throws io.doudou.fault.Cancelled when the thread was interrupted or its deadline has passed
      * @throws IllegalArgumentException when the message is too large for the transport
-     * @throws IllegalStateException after {@link #end} and {@link #close}
+     * @throws IllegalStateException after {@link #end} or {@link #close}
      */
     boolean send(Message message);
 

@@ -10,7 +10,8 @@ import java.util.List;
 /**
  * A message transport between nodes: makes request-response calls and opens bidirectional streams.
  * Caller and handler define how messages name a service and a method. All methods may block and are
- * thread-safe. After {@link #close} every other method throws {@link IllegalStateException}.
+ * thread-safe. After {@link #close} listening, calling and opening throw {@link
+ * IllegalStateException}.
  *
  * <pre>{@code
  * try (var greeter = transport.listen("", request -> Message.of("hello " + request.text()))) {

@@ -49,7 +49,7 @@ public final class Encodings {
         return EXACT_PROTOBUF_JSON;
     }
 
-    /** The encoding that callers of any HTTP route may select by its media type. */
+    /** The encoding that callers of most JSON routes may select by its media type. */
     public static Codec ofRoutes() {
         return EXACT_PROTOBUF_JSON;
     }
