@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The jobs of an application, from its start to its stop. Thread-safe. */
+/** The jobs of an application, from its start to its stop. Thread-safe once started. */
 public final class Jobs {
 
     private final Ticker ticker;
@@ -63,7 +63,7 @@ public final class Jobs {
     /**
      * Starts the schedules of the jobs.
      *
-     * @param announced the services of this node, by which the nodes agree on one that runs a job
+     * @param announced this node's services; the nodes of the first agree on one that runs a job
      */
     public void begin(Registry registry, List<Service> announced) {
         var turn = announced.stream().findFirst().map(own -> new JobTurn(registry, own));

@@ -16,7 +16,7 @@ public final class LogText {
 
     private LogText() {}
 
-    /** The string form of a value, or a note that names the method that threw. */
+    /** The string form of a value, not yet escaped, or a note that {@code toString} threw. */
     public static String of(@Nullable Object value) {
         try {
             return String.valueOf(value);

@@ -41,7 +41,7 @@ public final class Resources {
         return list.stream().flatMap(resource -> resource.workers().stream()).toList();
     }
 
-    /** Makes all of them send buffered data, in reverse order. */
+    /** Makes all resources send buffered data, in reverse order. */
     public void flush() {
         for (var resource : list.reversed()) {
             try {
@@ -52,7 +52,7 @@ public final class Resources {
         }
     }
 
-    /** In reverse, because a later one may use an earlier one. */
+    /** Closes the resources in reverse order, because a later one may use an earlier one. */
     public void close() {
         for (var resource : list.reversed()) {
             try {
