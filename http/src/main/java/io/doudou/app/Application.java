@@ -147,7 +147,7 @@ public final class Application implements AutoCloseable {
     }
 
     /**
-     * Creates an application for a test, on a free port of the loopback address.
+     * Creates an application for a test, by default on a free port of the loopback address.
      *
      * @param settings additional settings, often {@link Settings#none}
      * @throws IllegalArgumentException if a setting is invalid
@@ -191,7 +191,7 @@ public final class Application implements AutoCloseable {
         return this;
     }
 
-    /** Adds a filter around every route; the first added is the outermost. */
+    /** Adds a filter around every route, after access control; the first added is the outermost. */
     public Application filter(Filter filter) {
         checkNotStarted();
         filters.add(filter);
@@ -214,7 +214,7 @@ public final class Application implements AutoCloseable {
 
     /**
      * Adds a filter around each attempt of an outgoing call; the first added is the outermost.
-     * In-process calls pass only the filters of the service.
+     * Calls that stay in the process skip these filters.
      */
     public Application callFilter(CallFilter filter) {
         checkNotStarted();
@@ -256,8 +256,8 @@ public final class Application implements AutoCloseable {
     }
 
     /**
-     * Adds a health check: {@code /health} shows its result, and {@code /health/ready} returns 503
-     * while it fails, unless it is optional. Call before {@link #start} or {@link #run}.
+     * Adds a health check, before the start. With {@code doudou-management}, {@code /health} shows
+     * its result, and {@code /health/ready} returns 503 while it fails, unless it is optional.
      *
      * @throws IllegalArgumentException if a check of that name exists
      */
@@ -404,8 +404,8 @@ public final class Application implements AutoCloseable {
 
     /**
      * Starts the application and blocks until SIGTERM or SIGINT has shut it down gracefully. When
-     * the calling thread then ends, the process exits with status 0. A second signal ends it at
-     * once, and so does a shutdown that exceeds {@code GDD_STOP_DELAY} plus {@code
+     * the calling thread then ends, the process exits with status 0. A second signal ends the
+     * process at once, and so does a shutdown that exceeds {@code GDD_STOP_DELAY} plus {@code
      * GDD_GRACE_TIMEOUT} by five seconds. A failed start prints the reason and exits with status 1.
      */
     public void run() {

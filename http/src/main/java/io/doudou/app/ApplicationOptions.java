@@ -31,7 +31,7 @@ public final class ApplicationOptions {
 
     /**
      * The name under which other services find this program, if it serves one service; empty: the
-     * name of the interface.
+     * service's own name, such as {@code usersvc} for {@code UserService}.
      */
     public static final Option<String> SERVICE_NAME =
             Option.text("GDD_SERVICE_NAME", "").orKey("MICRO_SERVER_NAME");

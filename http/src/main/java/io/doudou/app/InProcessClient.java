@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 /**
  * Calls a service that the same application serves: on the calling thread, through the server's
  * filters and handlers, without a socket. Parameters and results are encoded and decoded as on the
- * network, so that caller and service share no object, and a call behaves the same when the service
- * moves to another process.
+ * network, so that caller and service share no object, and a call behaves much the same when the
+ * service moves to another process.
  */
 final class InProcessClient implements Client {
 

@@ -27,8 +27,8 @@ public final class AccessOptions {
     public static final Option<String> FORWARD = Option.text("GDD_LOGIN_FORWARD", "");
 
     /**
-     * The rate limit per client address and node: {@code 600/m}, {@code 50/s} or {@code 5/10s}.
-     * Applied before authentication, so it slows password guessing. Empty: no limit.
+     * The rate limit per client address, counted on each node: {@code 600/m} or {@code 5/10s}.
+     * Applied to services before authentication, so it slows password guessing. Empty: no limit.
      */
     public static final Option<String> RATE_ADDRESS = rate("GDD_RATE_ADDRESS");
 

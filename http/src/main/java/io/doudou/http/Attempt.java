@@ -34,7 +34,7 @@ public final class Attempt {
         return number;
     }
 
-    /** The name of the method, as routes are listed. */
+    /** The name of the method in the route table, {@code GetUser}; not the HTTP verb. */
     public String method() {
         return request.name();
     }

@@ -5,8 +5,8 @@ import io.doudou.call.Caller;
 import java.util.Optional;
 
 /**
- * Authenticates the callers of requests. An application tries all of its authenticators in turn,
- * before it decodes the request, in every protocol. Thread-safe; may block.
+ * Authenticates callers. An application tries its authenticators in turn until one returns a caller
+ * or throws, before it decodes the request, in every protocol. Thread-safe; may block.
  *
  * <pre>{@code
  * application.authenticate(

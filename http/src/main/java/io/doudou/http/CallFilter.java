@@ -18,8 +18,8 @@ public interface CallFilter {
     /**
      * Runs around one attempt.
      *
-     * @param next makes the attempt; to be called exactly once. Its exception is the failure of the
-     *     attempt, and must be rethrown
+     * @param next makes the attempt; to be called exactly once. An exception from it must be
+     *     rethrown. An error response throws none: see {@link Attempt#status}
      */
     void around(Attempt attempt, Runnable next);
 }

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings of the clients of an application; all clients share them. Nodes of a service {@code
- * usersvc} may be fixed with the setting {@code USERSVC} (the name in upper case, other characters
- * than letters and digits as underscores): base URLs, separated by commas.
+ * Settings of the clients of an application; all clients share them. To call a service {@code
+ * usersvc} without a registry, set {@code USERSVC} to base URLs, separated by commas. The key is
+ * the name in upper case, with underscores for all but letters and digits.
  */
 public final class ClientOptions {
 
     /**
-     * The total timeout of a call, including all attempts, the waits between them and the whole
-     * response. For a download it limits the time to its start, then each wait for more data. A
-     * call made for a request also ends at that request's deadline.
+     * The total timeout of a call: all attempts, the waits between them and the whole response. For
+     * a stream of values it limits the time to its start; for a download also each wait for more
+     * data. A call made for a request also ends at that request's deadline.
      */
     public static final Option<Duration> TIMEOUT =
             time("GDD_CLIENT_TIMEOUT", Duration.ofMinutes(1)).orKey("MICRO_CLIENT_REQUEST_TIMEOUT");
@@ -91,8 +91,8 @@ public final class ClientOptions {
             Option.duration("GDD_CLIENT_BACKOFF", Duration.ofMillis(50));
 
     /**
-     * The longest wait before a retry. A longer one spares a recovering node, and delays the
-     * caller.
+     * The longest backoff before a retry; a node's {@code Retry-After} may ask for a longer wait.
+     * More spares a recovering node, and delays the caller.
      */
     public static final Option<Duration> BACKOFF_MAX =
             Option.duration("GDD_CLIENT_BACKOFF_MAX", Duration.ofSeconds(2));

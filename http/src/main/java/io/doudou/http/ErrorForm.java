@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
  * The format of a service's error responses, if it is not that of problem details (RFC 9457): see
  * {@link io.doudou.service.Errors}. Immutable.
  *
- * @param <T> the record
+ * @param <T> the record of the error body
  */
 public final class ErrorForm<T extends ErrorBody> {
 

@@ -45,8 +45,8 @@ public final class HttpOptions {
 
     /**
      * A PEM file with the trusted certificates for mutual TLS. A client certificate is then
-     * optional, but an invalid one is rejected; logins map it to a caller. Empty: none is
-     * requested.
+     * optional: an invalid one is rejected, and with {@code doudou-security} a valid one identifies
+     * the caller. Empty: none is requested.
      */
     public static final Option<String> TLS_CLIENT_TRUST =
             Option.text("GDD_HTTP_TLS_CLIENT_TRUST", "");
@@ -123,8 +123,9 @@ public final class HttpOptions {
     public static final Option<Duration> REQUEST_TIMEOUT = limit("GDD_HTTP_REQUEST_TIMEOUT", 60);
 
     /**
-     * The total timeout of an upload. Raise it for large files on slow networks; any upload can
-     * then hold its connection and temporary files that long.
+     * The time that an upload gets in addition to {@link #REQUEST_TIMEOUT}, and the longest silence
+     * while a caller streams values. Raise it for large files on slow networks; any upload can then
+     * hold its connection and temporary files that long.
      */
     public static final Option<Duration> UPLOAD_TIMEOUT = limit("GDD_HTTP_UPLOAD_TIMEOUT", 600);
 

@@ -415,8 +415,8 @@ public final class Input {
     /**
      * Ends decoding.
      *
-     * @throws io.doudou.fault.Fault 400 with all problems, when there is any; 401 when the login is
-     *     missing
+     * @throws io.doudou.fault.Fault 400 with all problems, when there is any; 401 when a required
+     *     {@code Authorization} header is missing
      */
     public void throwIfInvalid() {
         if (isWithoutLogin && problems.list().stream().anyMatch(Input::isMissingLogin)) {

@@ -18,7 +18,7 @@ public interface LogLevels {
     /**
      * Sets the level of a logger, and of its descendants that have no level of their own.
      *
-     * @param logger such as {@code com.shop}; empty: all
+     * @param logger such as {@code com.shop}; empty: the root logger
      * @param level one of {@link #words}, in any case; empty: restores the original level
      * @throws IllegalArgumentException for an unknown level
      */

@@ -8,7 +8,7 @@ public enum MediaType {
     OCTETS("application/octet-stream"),
     /** One JSON value on each line (NDJSON); for responses also server-sent events. */
     ITEMS("application/x-ndjson"),
-    /** Each response states its own type, whatever the {@code Accept} header says. */
+    /** Any type: {@code Accept} is not checked, and a request body is streamed. */
     ANY("*/*"),
 
     /**

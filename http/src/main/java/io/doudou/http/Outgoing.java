@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The request of a call, the same for each attempt and each node. Immutable.
+ * The request of a call, the same for each attempt and each node.
  *
  * @param name of the method, for messages
  * @param method the verb in upper case

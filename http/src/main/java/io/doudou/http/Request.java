@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param pathVariables decoded values by name, of the route that matched
  * @param headers as received; behind a trusted proxy, {@code Host} is what the client wrote
  * @param body within its limits, or a stream that enforces them
- * @param remoteAddress the peer's address text, {@code memory} for a call within the process
+ * @param remoteAddress the client's IP address, else the transport's name or {@code memory}
  * @param scheme {@code http} or {@code https}; behind a trusted proxy, that of the client
  * @param protocol by which the method was called
  * @param arguments the parameters by name, in a remote procedure call with {@link Passing#NAMED};
@@ -107,8 +107,7 @@ public record Request(
 
     /**
      * The origin in the client's URL, for absolute URLs: {@code https://shop.example}. Empty for a
-     * call within the process. The framework itself uses relative URLs, which are right behind
-     * every proxy.
+     * call within the process. Prefer {@link #link}, which does not depend on the host name.
      */
     public Optional<String> origin() {
         return headers.first("Host").map(host -> scheme + "://" + host);

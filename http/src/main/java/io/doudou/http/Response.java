@@ -127,7 +127,7 @@ public final class Response {
         return location.startsWith("/") ? request.link(location) : location;
     }
 
-    /** The status, headers and JSON of a reply; 304 when the caller has this version. */
+    /** The status, headers and JSON of a reply; 304 if {@code If-None-Match} has its ETag. */
     public static <T extends @Nullable Object> Response reply(
             Request request, JsonCodec<T> codec, Reply<T> reply) {
         return EntityTag.isKnown(request, reply)
@@ -209,8 +209,8 @@ public final class Response {
     }
 
     /**
-     * The status, headers and content of a reply, whose bytes or text are not converted; 304 when
-     * the caller already has this version.
+     * The status, headers and content of a reply, whose bytes or text are not converted; 304 if
+     * {@code If-None-Match} has its ETag.
      */
     public static Response content(Request request, String type, Reply<?> reply) {
         if (EntityTag.isKnown(request, reply)) {

@@ -69,7 +69,7 @@ public record Route(
                 name, method, path, consumes, Optional.of(type), procedure, handler, invalidStatus);
     }
 
-    /** Returns a copy that responds with 204. */
+    /** Returns a copy that declares no response body; the handler still chooses the status. */
     public Route producingNothing() {
         return new Route(
                 name, method, path, consumes, Optional.empty(), procedure, handler, invalidStatus);

@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * Executes the calls of generated clients: chooses a node for each attempt, retries where that is
  * safe, and converts the response to a value or a {@link io.doudou.fault.ServiceException}.
- * Blocking and thread-safe. When the application serves the service itself, the call stays in the
- * process.
+ * Blocking and thread-safe. When the application serves the service itself, the call usually stays
+ * in the process.
  */
 public interface ServiceClient {
 

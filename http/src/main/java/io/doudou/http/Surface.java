@@ -33,8 +33,8 @@ public interface Surface {
      * The routes and filters of a management extension.
      *
      * @param routes below the root path, after the user's own in the route table
-     * @param around the filter for one route, asked once for each, the extension's own included; it
-     *     runs outermost and sees every response of a matched route, refusals and faults too
+     * @param around creates the outermost filter of each route, the extension's own included. It
+     *     sees faults, but not the server's earlier refusals, such as of a wrong media type
      * @param port a separate port for the routes; empty: they are on the port of the services
      */
     record Mount(List<Route> routes, Function<Route, Filter> around, Optional<OwnPort> port) {
@@ -74,7 +74,7 @@ public interface Surface {
         /** The registry view: all nodes and metrics that the registry shows to operators. */
         Roster roster();
 
-        /** Whether requests are accepted: false before the port is bound and while stopping. */
+        /** Whether the application is ready: false before the port is bound and while stopping. */
         boolean ready();
 
         /** The health checks of the program, in the order in which they were added. */

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 /**
  * A broker without a server of its own: subscriptions are listed in the registry, and a publisher
  * posts each message to every subscription and to one member of every queue. Publishing ends when
- * all have responded, which they do when their receivers are done. So no message is lost when a
- * subscriber dies earlier: another member of its queue gets the message. Thread-safe.
+ * all have responded, which they do when their receivers are done. If a member of a queue dies
+ * before it responds, another member gets the message. Thread-safe.
  */
 public final class HttpBroker implements Broker {
 

@@ -13,7 +13,7 @@ import java.util.function.Function;
  *
  * @param outer create a filter for each route, which runs outside of the built-in ones
  * @param inner filters around matched routes, inside of the built-in ones
- * @param tracing records all requests, those without a route included; empty: they are not recorded
+ * @param tracing records the requests of a route, or those without one; empty: not recorded
  * @param admission decides which callers may use a route
  * @param errors the format of failures
  */

@@ -20,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * Decompresses request bodies that clients send with gzip. The size limits also apply after
- * decompression: a few kilobytes can become gigabytes.
+ * decompression: a megabyte can become a gigabyte.
  *
  * @param bytesMax of a body that is read whole
  * @param streamBytesMax of a body that the handler reads while it arrives

@@ -1,6 +1,6 @@
 /**
- * The filters that every server has: access log, addresses behind proxies, call scope, compression,
- * CORS, uploads.
+ * The built-in filters of the server: access log, addresses behind proxies, call scope,
+ * compression, CORS, uploads.
  *
  * <p>Each is a {@link io.doudou.http.Filter} like those of users, and knows neither the server nor
  * the others; {@code http.server} puts them in order. Sees {@code http}, {@code http.form}, {@code

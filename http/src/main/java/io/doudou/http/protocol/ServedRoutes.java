@@ -39,7 +39,7 @@ import java.util.function.BooleanSupplier;
 /** The routes of an application, for one protocol. Thread-safe. */
 public final class ServedRoutes implements Served {
 
-    /** The path of the readiness check, if the program has checks. */
+    /** The path of the readiness check, if the program serves one. */
     private static final Target READY = Target.of("/go-doudou/health/ready");
 
     private final Request.Protocol protocol;

@@ -50,8 +50,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
      * response. So the connection lingers: it closes its own direction, discards what still
      * arrives, and closes completely when the client does, or after a while (RFC 9112, 9.6).
      *
-     * A connection without a request is closed with a 408. A request that crosses it on its way is
-     * never read, and the client learns that it may send it again (RFC 9110, 15.5.9), even a POST.
+     * An idle connection is closed with a 408. A request that is sent at that moment is never read,
+     * and the 408 tells the client that it may repeat it (RFC 9110, 15.5.9), even a POST.
      */
 
     private enum State {

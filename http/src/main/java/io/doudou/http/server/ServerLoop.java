@@ -79,7 +79,7 @@ final class ServerLoop {
 
     /**
      * @param shortest the shortest of the time limits that members check
-     * @param membersMax from how many connections and streams on this loop refuses new connections
+     * @param membersMax with this many connections and streams, the loop refuses new connections
      */
     ServerLoop(EventLoop loop, Ticker ticker, Duration shortest, int membersMax) {
         this.loop = loop;

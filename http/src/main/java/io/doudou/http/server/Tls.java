@@ -34,7 +34,7 @@ final class Tls {
      * @param certificate path of a PEM file
      * @param key path of a PEM file
      * @param clientTrust path of a PEM file with the CAs that may issue client certificates; empty:
-     *     clients need none
+     *     none is requested
      * @throws Exception when the files cannot be read or do not belong together
      */
     static SslContext context(String certificate, String key, String clientTrust) throws Exception {
