@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * One run of one health check, whose result all callers share. After its time limit the callers get
- * a failure, while its thread may still run; then the next run does not start a second one.
+ * a failure, while its thread may still run; no new run starts until the check has returned.
  */
 final class CheckRun {
 

@@ -10,7 +10,7 @@ import java.util.List;
 public final class ManagementOptions {
 
     /**
-     * Serves the documentation, registry and configuration pages and the metrics below {@code
+     * Serves documentation, registry, configuration, metrics and changeable log levels below {@code
      * /go-doudou}. Unless {@link #USER}, {@link #PASS} or {@link #ROLE} is set, they need no login.
      */
     public static final Option<Boolean> ENABLE = Option.flag("GDD_MANAGE_ENABLE", false);
