@@ -37,7 +37,7 @@ record KeyPlace(String in, String name) {
         return place.group(1) == null ? BEARER : new KeyPlace(place.group(1), place.group(2));
     }
 
-    /** The key of a request; null when there is none, or more than one. */
+    /** The key of a request; null when there is none, or the query has several. */
     @Nullable String key(Request request) {
         if (isBearer()) {
             var sent = FieldList.of(request.headers()).get("Authorization");

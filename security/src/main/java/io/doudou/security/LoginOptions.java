@@ -19,8 +19,8 @@ public final class LoginOptions {
                             "an address such as https://login.example.com/realms/city");
 
     /**
-     * The audience that tokens must have in the claim {@code aud}: this service's name at the
-     * issuer. Separate several names by commas.
+     * This service's name at the issuer, which tokens must have in the claim {@code aud}. Required
+     * with {@link #ISSUER}. Of several names, separated by commas, a token needs one.
      */
     public static final Option<String> AUDIENCE = Option.text("GDD_LOGIN_AUDIENCE", "");
 
@@ -41,8 +41,8 @@ public final class LoginOptions {
     public static final Option<String> NAME = Option.text("GDD_LOGIN_NAME", "sub");
 
     /**
-     * How far the clocks of this machine and of the issuer may differ. More accepts expired tokens
-     * for as long.
+     * How far the clocks of this machine and of the issuer may differ. Tokens are accepted for this
+     * long after they have expired.
      */
     public static final Option<Duration> CLOCK_SKEW =
             Option.duration("GDD_LOGIN_CLOCK_SKEW", Duration.ofSeconds(30))
