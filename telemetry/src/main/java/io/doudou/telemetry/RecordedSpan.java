@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A span of OpenTelemetry. Errors follow the conventions: for the server a refused request is not
- * an error; for the client it is.
+ * A span of OpenTelemetry. Errors follow the conventions: a 4xx is an error for the client, but not
+ * for the server.
  */
 final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
 
