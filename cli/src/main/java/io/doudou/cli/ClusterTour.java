@@ -70,7 +70,7 @@ final class ClusterTour implements AutoCloseable {
         tour.show(tour.run(members).lines());
     }
 
-    /** Starts a client that calls without a pause, and kills a node meanwhile. */
+    /** Starts a client that keeps calling the service, and kills a node meanwhile. */
     void killOne(String java) throws IOException, InterruptedException {
         tour.heading("One of them is killed while it is called");
         var source = Files.writeString(root.resolve("Calls.java"), caller());

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Identifies the OpenAPI document that a source was generated from, by the source's first line.
- * That line is the same on each machine and with each access key, and differs between documents.
+ * That line does not depend on the machine, or on credentials in well-known query parameters.
  *
  * @param name the document's name in that line
  * @param formerName its name in sources that earlier versions generated

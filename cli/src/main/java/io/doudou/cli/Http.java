@@ -31,8 +31,8 @@ import java.util.concurrent.Callable;
 
 /**
  * The command {@code doudou svc http}: adds missing methods to the implementation of a changed
- * interface, and writes {@code openapi.json}. All checks come before the first write, so a failure
- * changes no file.
+ * interface, and writes {@code openapi.json}. All checks come before the first write, so a failed
+ * check changes no file.
  */
 @Command(
         name = "http",

@@ -103,7 +103,7 @@ final class Push implements Callable<Integer> {
         var service = new ServiceBuild(context).run();
         var home = service.project().home();
         var name = Manifests.serviceName(home);
-        // The cache is valid only for the exact JVM that created it.
+        // The class cache needs --runtime: it is valid only for the exact JVM that created it.
         var packed = packing.pack(context, service, name, packing.hasRuntime());
         var image = repository.replaceFirst("/+$", "") + "/" + prefix + name + ":" + tag();
         var digest =

@@ -17,8 +17,8 @@ final class ShutdownHook implements AutoCloseable {
     }
 
     /**
-     * Lets a signal interrupt the calling thread. The process ends with status 0 once that thread
-     * has closed the result, or after 60 seconds.
+     * Lets a signal interrupt the calling thread. After a signal the process ends with status 0,
+     * once that thread has closed the returned hook, or after 60 seconds.
      */
     static ShutdownHook ofThisThread() {
         var created = new ShutdownHook(Thread.currentThread());

@@ -49,7 +49,7 @@ final class Watch implements Callable<Integer> {
     @Override
     public Integer call() {
         var client = options.client(context);
-        // The first query fails the command, so that a mistyped option is reported.
+        // If the first query fails, so does the command, so that a mistyped option is reported.
         var first = client.look();
         try (var _ = ShutdownHook.ofThisThread()) {
             say(MemberChanges.all(first));

@@ -1,5 +1,5 @@
 /**
- * The commands of the program {@code doudou}, one class each, named after the command.
+ * The commands of the program {@code doudou}, one class each, most named after the command.
  *
  * <p>Options are fields, and one method does the work. Terminal, programs and environment come
  * through the constructor ({@link io.doudou.cli.CommandContext}). Uses {@code project} (files and

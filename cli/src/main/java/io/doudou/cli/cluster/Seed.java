@@ -24,7 +24,7 @@ public record Seed(String host, int port) {
     /**
      * Reads a list: {@code localhost, 10.0.0.5:7946, [::1]:7946}.
      *
-     * @throws Failure when a part of it is no host with or without a port
+     * @throws Failure when an entry is neither {@code HOST} nor {@code HOST:PORT}
      */
     public static List<Seed> list(String text) {
         return Arrays.stream(text.split(","))

@@ -26,7 +26,7 @@ final class Uptime {
         }
     }
 
-    /** The two largest units: {@code 2 minutes 1 second}. */
+    /** The largest unit, and the next unless it is zero: {@code 2 minutes 1 second}. */
     static String text(Duration uptime) {
         var parts =
                 List.of(

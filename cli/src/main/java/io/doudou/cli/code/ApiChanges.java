@@ -192,7 +192,7 @@ public final class ApiChanges {
         return new Member(name, unboxed(plain), isNullable, parameters);
     }
 
-    /** A value that becomes optional changes its type only in Java. */
+    /** Ignores boxing, so that a value that becomes optional is not reported as another type. */
     private static String unboxed(String type) {
         return switch (type) {
             case "Integer" -> "int";

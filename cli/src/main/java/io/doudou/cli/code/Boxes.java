@@ -19,7 +19,7 @@ record Boxes(Types types) {
                 : type;
     }
 
-    /** The type without annotations, and so not nullable. */
+    /** The boxed type without annotations, and so not nullable. */
     TypeMirror plain(TypeMirror type) {
         return element(boxed(type)).map(TypeElement::asType).orElse(type);
     }

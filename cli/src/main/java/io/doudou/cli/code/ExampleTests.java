@@ -24,7 +24,7 @@ import javax.lang.model.util.Types;
 
 /**
  * Writes the first test of a service generated from an OpenAPI document. The test starts the
- * service, and calls each method over HTTP through the typed client.
+ * service, and calls each method with known valid arguments over HTTP through the typed client.
  */
 public final class ExampleTests {
 

@@ -23,8 +23,8 @@ import javax.lang.model.util.Types;
 
 /**
  * Writes expressions with example values for any type that a service may return: plausible for the
- * name, and valid for its constraints. A parameter of the same name and type is used instead, so
- * that a request for user 7 returns user 7.
+ * name, and usually valid for its constraints. A parameter of the same name and type is used
+ * instead, so that a request for user 7 returns user 7.
  */
 final class Examples {
 
@@ -50,7 +50,7 @@ final class Examples {
      * A value that is in scope, such as {@code id} or {@code query.pageNo()}.
      *
      * @param name the name of the values that it can be used for; empty for any
-     * @param isSent whether it must be used unchanged, even if it is null
+     * @param isSent whether it is a value to store, which is used even if it is nullable
      */
     record Known(String name, TypeMirror type, Expression expression, boolean isSent) {
 
@@ -181,7 +181,7 @@ final class Examples {
                                 it.isSent()
                                         ? boxes().areSame(it.type(), wanted.type())
                                         : types.isSameType(it.type(), wanted.type()))
-                // Values of the request are not copied into nested records.
+                // Values to store are not copied into nested records.
                 .filter(it -> it.isSent() ? wanted.inside().size() < 2 : !isNullable(it))
                 .map(
                         it ->
@@ -419,7 +419,7 @@ final class Examples {
                         example(annotations),
                         inside);
         var value = value(wanted);
-        // Any non-null JSON; a string is accepted most often.
+        // Object stands for any non-null JSON; a string is accepted most often.
         boolean isAnything = boxes().name(wanted.type()).equals("java.lang.Object");
         boolean isMissing = !wanted.mayBeNull() && value.isNull();
         hasGaps |= isMissing && !isAnything;

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import javax.lang.model.element.Modifier;
 
 /**
- * Sets {@code @JsonName} on every record component in a file, and changes nothing else. A second
- * run changes nothing.
+ * Sets {@code @JsonName} on every record component in a file, adds its import, and changes nothing
+ * else. A second run changes nothing.
  */
 public final class JsonNames {
 

@@ -86,10 +86,7 @@ final class PatternSample {
         };
     }
 
-    /**
-     * The first character of a class such as {@code [A-Z0-9]}; for a negated class one that is not
-     * in it.
-     */
+    /** A sample character for a class such as {@code [A-Z0-9]}, which may be negated. */
     private String oneOf() {
         var negated = peek() == '^';
         var begin = at;

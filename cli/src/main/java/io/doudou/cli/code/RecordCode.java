@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 import javax.lang.model.element.Modifier;
 
-/** Adds components to existing records, and changes nothing else in the file. */
+/** Adds components and their imports to existing records, and changes nothing else in the file. */
 public final class RecordCode {
 
     private final Analysis analysis;

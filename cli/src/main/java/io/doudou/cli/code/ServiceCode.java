@@ -64,7 +64,7 @@ public final class ServiceCode {
     /**
      * The planned changes.
      *
-     * @param problems errors that forbid any change; everything else is empty then
+     * @param problems errors that forbid any change; only {@code services} is also filled then
      * @param services qualified names of the service interfaces, with the files that declare them
      * @param unimplemented those of them that no class implements
      * @param additions new contents of files

@@ -36,11 +36,11 @@ public final class DeployedService {
     }
 
     /**
-     * Applies the manifest with the project's settings, and waits for the rollout to finish.
+     * Creates the Secret if it is missing, applies the manifest, and waits for the rollout.
      *
-     * @param environment overrides {@code .env}
-     * @throws Failure if the cluster rejects it, pods cannot reach the database URL, or a node does
-     *     not start
+     * @param environment overrides {@code .env} for the values of a new Secret
+     * @throws Failure if the cluster rejects the manifest, a new Secret needs a database URL and
+     *     has only a local one or none, or a node does not start
      */
     public void deploy(
             Path project, Map<String, String> environment, Ticker ticker, Duration timeout)
@@ -219,7 +219,7 @@ public final class DeployedService {
                 .toList();
     }
 
-    /** Removes it, and waits until the last node has ended. */
+    /** Removes the service, and waits until the last node has ended. */
     public void remove() {
         try (var step = terminal.step("Removing " + service)) {
             kubectl.text(

@@ -81,7 +81,7 @@ final class JsonValue {
         return value instanceof Map<?, ?> ? (Map<String, JsonValue>) value : Map.of();
     }
 
-    /** The fields that hold texts and numbers. */
+    /** All fields as text; an object or a list is an empty string. */
     Map<String, String> texts() {
         var texts = new LinkedHashMap<String, String>();
         fields().forEach((name, value) -> texts.put(name, value.text()));

@@ -63,7 +63,7 @@ public final class Manifests {
     /**
      * The name of a project's service in Kubernetes, and of its files: {@code GDD_SERVICE_NAME},
      * else the name that {@code doudou svc init} gives a project in this folder; in both cases in
-     * lower case, with dashes for everything that the DNS does not allow.
+     * lower case, with dashes for what the DNS does not allow, and cut to 50 characters.
      */
     public static String serviceName(Path project) {
         var chosen = new PodSettings(project, Map.of()).open().get("GDD_SERVICE_NAME");

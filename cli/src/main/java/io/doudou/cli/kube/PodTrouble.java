@@ -127,7 +127,7 @@ record PodTrouble(JsonValue pod, String sentence, Weight weight) {
         return lines;
     }
 
-    /** The warning events for the objects with this name, oldest first. */
+    /** The last few warning events for the objects with this name, oldest first. */
     static List<String> warnings(String name, Kubectl kubectl) {
         var selector = "--field-selector=type=Warning,involvedObject.name=" + name;
         var events = kubectl.json("get", "events", selector).at("items").items();

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The main class of the service process under {@code svc run -w}. Executes the commands on its
- * standard input; the end of the input means that the command line has ended, and stops the
- * service.
+ * standard input; the end of the input means that the {@code doudou} process has ended, and stops
+ * the service.
  */
 public final class LiveMain {
 

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * The current Git commit of a project.
  *
- * @param revision its hash, with {@code -dirty} when files differ from it
+ * @param revision its hash, with {@code -dirty} when tracked files differ from it
  * @param time the commit time
  */
 public record Commit(String revision, Instant time) {

@@ -47,7 +47,7 @@ public record PackedService(Path folder, String name, String mainClass, String j
         return folder.resolve(CACHE);
     }
 
-    /** The program that runs the service on this machine. */
+    /** The {@code java} executable that runs the service on this machine. */
     String java() {
         var own = folder.resolve(JAVA);
         return Files.exists(own)

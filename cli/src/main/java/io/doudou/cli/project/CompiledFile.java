@@ -78,7 +78,7 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     /**
      * The class to start: the one that has the name of the file, or else the first with a main.
      *
-     * @throws Failure when none has, saying what to add
+     * @throws Failure when no class has a main method, saying what to add
      */
     public String mainClass() {
         return models().stream()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class ExampleLogins {
 
-    /** The example user and secret, which are used only on the developer's machine. */
+    /** The example user and secret, which are meant only for the developer's machine. */
     public static final String EXAMPLE = "example:example-key";
 
     private static final String SECRET = EXAMPLE.replaceFirst(".*:", "");

@@ -28,9 +28,9 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
             Pattern.compile("//(REPOS|SOURCES|FILES|JAVA_OPTIONS|JAVAC_OPTIONS|MAIN) .*");
 
     /**
-     * Reads a file in any encoding that editors save.
+     * Reads a file in UTF-8, or in UTF-16 with a byte-order mark.
      *
-     * @throws Failure when there is none, or a comment names no library
+     * @throws Failure when it is missing or unreadable, or a comment names no library
      */
     public static JavaFile read(Path path) {
         if (!Files.isRegularFile(path)) {

@@ -43,8 +43,8 @@ public final class Maven {
     }
 
     /**
-     * The libraries of every module. Runs Maven only when a {@code pom.xml} has changed since the
-     * last time, and compiles nothing.
+     * The libraries of every module. Runs Maven only when they are not known, as at the first time
+     * or after a {@code pom.xml} has changed, and compiles nothing.
      *
      * @throws Failure with Maven's errors
      */

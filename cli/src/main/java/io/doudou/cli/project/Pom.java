@@ -50,7 +50,8 @@ record Pom(
     /**
      * A dependency.
      *
-     * @param name {@code group:artifact}, followed by the text of all elements but the scope
+     * @param name {@code group:artifact}, followed by the text of any further elements but the
+     *     scope
      */
     record Need(String name, String scope) {
 

@@ -24,7 +24,7 @@ public record Project(Path root, List<Module> modules, Path home) {
     /**
      * Finds the outermost Maven project that includes the module in this folder.
      *
-     * @throws Failure when there is none
+     * @throws Failure when this folder itself has no {@code pom.xml}
      */
     public static Project around(Path folder) {
         var pom = folder.resolve("pom.xml");
@@ -95,8 +95,8 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /**
-     * The module with the main class. It may depend on others with one, when several services run
-     * in one process.
+     * The module with the main class. It may depend on other modules with a main class, when
+     * several services run in one process.
      *
      * @throws Failure when {@code home} has none, or more than one
      */

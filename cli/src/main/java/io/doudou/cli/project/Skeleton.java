@@ -34,7 +34,7 @@ public final class Skeleton {
      *
      * @param hasDatabase whether its service stores its data in tables
      * @param type what the service stores; empty: guessed from its name
-     * @throws Failure when that cannot be a type
+     * @throws Failure when {@code type} is not one word, or its name is taken
      */
     public Skeleton(Names names, String doudouVersion, boolean hasDatabase, Optional<String> type) {
         this.index = hasDatabase ? "database-index" : "index";

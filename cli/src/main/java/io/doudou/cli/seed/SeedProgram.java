@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Map;
 
 /**
- * A gossip member without services, at a fixed address that others join. Reads the settings of
- * every service, but the few that make it a seed node override {@code .env}, as in go-doudou. Only
+ * A gossip member without services, at a fixed address that others join. Reads the same settings as
+ * any service, but the few that make it a seed node override {@code .env}, as in go-doudou. Only
  * environment variables override its ports.
  */
 public final class SeedProgram {

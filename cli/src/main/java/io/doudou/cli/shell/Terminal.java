@@ -36,7 +36,7 @@ public final class Terminal {
         this.clock = clock;
     }
 
-    /** The terminal of this process. {@code NO_COLOR} in the environment turns colours off. */
+    /** The terminal of this process. Setting {@code NO_COLOR} turns off colours and progress. */
     public static Terminal system(Map<String, String> environment) {
         var console = Optional.ofNullable(System.console());
         var watched =

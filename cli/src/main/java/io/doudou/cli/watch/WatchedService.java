@@ -24,7 +24,7 @@ import java.util.Set;
 /**
  * Runs a service and replaces its code whenever a source changes. This process compiles the change,
  * and the service process loads it while its port stays open. Not thread-safe; the thread that
- * watches files only delays requests.
+ * watches files only tells the service process to delay requests.
  */
 public final class WatchedService implements AutoCloseable {
 
