@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Builds and pushes one image. Each output line begins with a keyword: {@code progress} with a
  * percentage, or {@code warning} with a message. The output ends with {@code digest} and the image
- * digest, or with {@code failure}, which says what to do, and {@code detail}.
+ * digest, or with {@code failure}, which says what went wrong, and possibly {@code detail}.
  */
 public final class ImageMain {
 

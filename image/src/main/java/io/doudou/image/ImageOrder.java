@@ -62,7 +62,7 @@ record ImageOrder(
     /**
      * Reads the options of a command line.
      *
-     * @throws IllegalArgumentException when one is missing, or the password
+     * @throws IllegalArgumentException when a required option or the password is missing
      */
     static ImageOrder of(List<String> words, Map<String, String> variables) {
         var rest = new ArrayDeque<>(words);

@@ -101,7 +101,7 @@ final class ImagePush {
         ((HttpURLConnection) connection).getResponseCode();
     }
 
-    /** Returns only after all of its threads have ended, because they write to the cache. */
+    /** Waits for its threads before it returns, at most 10 s, because they write to the cache. */
     private String attempt() throws Exception {
         var workers = Executors.newCachedThreadPool();
         try {
