@@ -22,8 +22,8 @@ import java.util.Set;
 import javax.lang.model.SourceVersion;
 
 /**
- * Finds everything in a {@code .proto} file that is not supported, with its line and column and
- * what to write instead. Nothing is ignored silently.
+ * Finds the unsupported parts of a {@code .proto} file, each with its line and column and what to
+ * write instead. Options such as {@code go_package} and custom ones are ignored.
  */
 final class Checks {
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param verb the annotation name, such as {@code Get}; empty if the method name determines the
  *     route
  * @param path the annotation's path
- * @param variables the fields in the path; if there are any, each field is a parameter
+ * @param variables the fields in the path; if there are any, each request field is a parameter
  * @param problems error messages that say why the option is not supported
  */
 record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List<String> problems) {

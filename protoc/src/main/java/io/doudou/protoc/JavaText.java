@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /** Writes one Java source with indentation. Not thread-safe. */
 final class JavaText {
 
-    /** The longest line of a record declaration. */
+    /** A longer declaration of a record or method is wrapped. */
     static final int COLUMNS_MAX = 100;
 
     private static final String INDENT = "    ";
@@ -60,7 +60,7 @@ final class JavaText {
     /**
      * Writes a documentation comment.
      *
-     * @param parameters each with its name in front; those without a comment are left out
+     * @param parameters each a parameter's name, followed by its comment
      */
     void doc(String comment, List<String> parameters) {
         if (comment.isEmpty() && parameters.isEmpty()) {
