@@ -19,8 +19,8 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * Splits the bytes of a gRPC stream into its messages. Each one follows a flag, which says whether
- * it is compressed, and its length. Allocates memory for bytes that have arrived, never for an
- * announced length, and limits decompressed messages, too. One instance per stream.
+ * it is compressed, and its length. Memory is allocated as bytes arrive, not at once for the
+ * announced length. Decompressed messages are limited, too. One instance per stream.
  */
 final class GrpcFrames {
 

@@ -20,9 +20,9 @@ import java.util.function.BiConsumer;
 
 /**
  * Converts between faults and the trailers of gRPC, which have the result of a call. Every client
- * shows status and message. The details have the code, the detail and the id of the fault twice: as
- * go-micro reads them ({@code errors.Error}), and as gRPC's conventions have them ({@code
- * google.rpc.ErrorInfo}, {@code google.rpc.BadRequest}).
+ * shows status and message. The status details describe the fault twice: as go-micro reads them
+ * ({@code errors.Error}), and as gRPC's conventions have them ({@code google.rpc.ErrorInfo}, {@code
+ * google.rpc.BadRequest}).
  */
 final class GrpcStatus {
 
