@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The wire formats of a call and its response, selected by the request headers. */
 enum CallForm {
-    /** The endpoint in {@code Micro-Endpoint}, and the bare message as the body. */
+    /** The endpoint in {@code Micro-Endpoint}, and the message bare or in its codec's envelope. */
     HEADERS {
         @Override
         Call call(HeaderList headers, byte[] body, Codecs codecs) {

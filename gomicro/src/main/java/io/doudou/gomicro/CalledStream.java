@@ -10,7 +10,7 @@ import io.doudou.protobuf.MessageForm;
 import java.util.Optional;
 
 /**
- * Encodes and decodes the messages of one streaming call in the caller's format: bare in a binary
+ * Encodes and decodes the messages of a streaming call, unless they are plain JSON: in another
  * encoding, or in the envelopes that go-micro uses for nodes that announce no protocol.
  */
 final class CalledStream {

@@ -44,7 +44,7 @@ final class HttpMessages {
     /**
      * Creates a reader.
      *
-     * @param bodyBytesMax how long the body of one may be
+     * @param bodyBytesMax how long the body of a message may be
      * @param keeping receives the buffered size of an incomplete message
      */
     HttpMessages(InputStream in, int bodyBytesMax, IntConsumer keeping) {

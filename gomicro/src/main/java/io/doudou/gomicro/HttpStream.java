@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A streaming call on a dedicated HTTP/1.1 connection. Each value of the caller is a request, each
  * value of the procedure is a response, and neither waits for the other. Each side ends with a
- * message whose error is {@code EOS}.
+ * message whose error is {@code EOS}, or the error of a failure.
  */
 final class HttpStream implements Reply.Takeover {
 

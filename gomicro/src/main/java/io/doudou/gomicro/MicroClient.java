@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Calls a node that speaks go-micro's header protocol: each call is one {@code POST} to the root
+ * Calls a node that speaks go-micro's header protocol: a unary call is one {@code POST} to the root
  * path or one message of a transport, its endpoint is in a header, and the response is 200 even
  * when it is an error.
  */
@@ -177,7 +177,7 @@ final class MicroClient implements Protocol.Client {
         var headers = call.headers();
         headers.set("Accept", format.isJson() ? MicroHeaders.OWN_JSON : format.contentType());
         if (!format.isJson()) {
-            // Makes a Doudou node read the JSON as go-micro programs write it.
+            // If the message is JSON, this makes a Doudou node read it in go-micro's mapping.
             headers.set("User-Agent", MicroHeaders.USER_AGENT);
         }
         headers.remove("Accept-Encoding");

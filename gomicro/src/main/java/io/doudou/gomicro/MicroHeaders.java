@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /**
  * The headers of mucp, go-micro's RPC protocol over HTTP/1.1. They hold the endpoint name and the
- * error of a response; the body is the bare message.
+ * error of a response; the body is the message.
  */
 final class MicroHeaders {
 
@@ -18,7 +18,7 @@ final class MicroHeaders {
     static final String ID = "Micro-Id";
     static final String ERROR = "Micro-Error";
 
-    /** Names the stream that a message belongs to, which has a connection of its own. */
+    /** Names the stream that a message belongs to. Unary calls may have this header, too. */
     static final String STREAM = "Micro-Stream";
 
     /** As an error of a message of a stream: the sender has finished. */

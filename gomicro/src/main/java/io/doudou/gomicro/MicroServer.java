@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Handles the calls of go-micro programs, each a {@code POST /}. Thread-safe. */
+/** Handles the calls of go-micro programs: {@code POST /}, or over a transport. Thread-safe. */
 final class MicroServer implements Protocol.Server {
 
     private static final String REQUEST_ID = "X-Request-ID";

@@ -32,7 +32,7 @@ sealed interface NodeMessages extends AutoCloseable permits LinkMessages, Transp
      * Probes whether the node has finished. A go-micro server sends no end marker after {@link
      * #sendEnd}, but then rejects a call of {@link MicroHeaders#NO_PROCEDURE}.
      *
-     * @return false if no probe is needed, because nodes always send an end marker
+     * @return false if no probe is needed, because the transport itself signals the end
      */
     boolean askForEnd() throws IOException;
 
