@@ -67,8 +67,8 @@ public final class MessageForm {
     }
 
     /**
-     * Returns this form, but with JSON as other languages write and read it. Only for messages with
-     * a known descriptor.
+     * Returns this form, but with protobuf's JSON mapping in place of plain JSON, as programs in
+     * other languages expect. Only for messages with a known descriptor.
      */
     public MessageForm ofOthers() {
         return codec == null
@@ -85,7 +85,7 @@ public final class MessageForm {
         return codec == null && !isFramed;
     }
 
-    /** Whether messages are JSON in a gRPC frame. */
+    /** Whether messages are plain JSON in a gRPC frame; false after {@link #ofOthers}. */
     public boolean isFramedJson() {
         return codec == null && isFramed;
     }
@@ -95,7 +95,7 @@ public final class MessageForm {
         return isFramed;
     }
 
-    /** The encoding for messages of this type; empty for JSON. */
+    /** The encoding for messages of this type; empty for plain JSON, framed or not. */
     public Optional<Call.Encoding> encoding(MessageShape shape) {
         return codec == null ? Optional.empty() : Optional.of(new Call.Encoding(codec, shape));
     }
