@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * The close code and reason of a WebSocket connection (RFC 6455, 7.4).
  *
  * @param code 1000 to 4999
- * @param reason at most 123 bytes
+ * @param reason cut to 123 bytes when it is sent
  */
 record Closing(int code, String reason) {
 

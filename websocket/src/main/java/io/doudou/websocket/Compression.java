@@ -21,7 +21,7 @@ import java.util.Map;
  */
 record Compression(WebSocketExtension extension, String answer) {
 
-    /** Smaller messages hardly become smaller. */
+    /** Shorter messages gain little from compression. */
     private static final int BYTES_MIN = 1 << 10;
 
     private static final String NAME = "permessage-deflate";

@@ -55,7 +55,7 @@ final class Outbox {
         }
     }
 
-    /** Closes the connection and discards the queued messages. */
+    /** Discards the queued messages and closes the connection, unless it is closing already. */
     synchronized void closeNow(Closing reason) {
         if (closing == null) {
             messages.clear();

@@ -39,7 +39,7 @@ import java.util.concurrent.ExecutionException;
  *
  * <p>The connection is accepted when the method returns, or reads its first message. An earlier
  * failure, such as a missing login, is an ordinary HTTP error response. For a method with a body,
- * the first message is read before any filter runs, so its failures are close codes.
+ * the first message is read before any filter runs, so a filter's refusal is a close code.
  */
 final class SocketCall implements Reply.Takeover {
 

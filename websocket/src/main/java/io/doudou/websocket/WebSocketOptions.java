@@ -9,9 +9,9 @@ import java.util.List;
 public final class WebSocketOptions {
 
     /**
-     * How long a connection may be idle before the server sends a ping. A client that has not
-     * responded by the next ping is disconnected. Keep it below the idle timeout of proxies, often
-     * a minute.
+     * The server sends a ping when it has sent nothing for this long, and disconnects a client that
+     * has not responded by the next ping. Doudou clients send a heartbeat at this interval. Keep it
+     * below the idle timeout of proxies, often a minute.
      */
     public static final Option<Duration> PING =
             Option.duration("GDD_WEBSOCKET_PING", Duration.ofSeconds(20))
