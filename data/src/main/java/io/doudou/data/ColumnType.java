@@ -11,7 +11,7 @@ import java.sql.SQLException;
  * How the values of one Java type are stored in a column of each database. {@link ColumnTypes} has
  * one for each type that a record may use; immutable.
  *
- * @param <T> the type of the record's component, boxed
+ * @param <T> the type of the record component, boxed
  */
 public abstract class ColumnType<T> {
 

@@ -28,11 +28,11 @@ import java.util.Optional;
  * <pre>{@code
  * var books = BookDao.of(database);
  * long id = books.insert(new Book(0, "Dune", "Herbert")).id();
- * var cheap = books.select(BOOK.PRICE.lt(price), BOOK.TITLE.asc());
+ * var found = books.select(BOOK.AUTHOR.eq("Herbert"), BOOK.TITLE.asc());
  * }</pre>
  *
  * <p>On failure, methods throw a {@link DatabaseException} whose subclass indicates how to recover,
- * or a {@link ValueRefused} before anything is sent.
+ * or a {@link ValueRefused} before the statement is sent.
  *
  * @param <R> the record
  * @param <K> the type of its key
@@ -78,8 +78,8 @@ public abstract class Dao<R, K> {
     }
 
     /**
-     * Inserts all rows atomically, much faster than one by one. Unlike {@link #insert}, it returns
-     * only generated keys, not the defaults of non-insertable columns.
+     * Inserts all rows atomically, much faster than one by one. The returned records have their
+     * generated keys, but unlike with {@link #insert} not the defaults of non-insertable columns.
      */
     public final List<R> insertAll(List<R> rows) {
         return database.transaction(
@@ -190,7 +190,7 @@ public abstract class Dao<R, K> {
 
     /**
      * Updates only the columns for which the record has a value. Null is skipped, and so are zero,
-     * false and the empty string in non-nullable components.
+     * false and an empty string or byte array in non-nullable record components.
      *
      * @return the given record with its new version; empty if there is no such row
      * @throws StaleRow if the row's version differs from the record's
@@ -225,8 +225,8 @@ public abstract class Dao<R, K> {
     }
 
     /**
-     * Inserts a row or updates the existing one. Rows are matched by key, or by the first unique
-     * column if the key is generated and the record has none. The record's version is not checked.
+     * Inserts a row or updates the existing one. Rows are matched by key or, if the key is yet to
+     * be generated, by the first unique column, if any. The record's version is not checked.
      *
      * @return the stored record, with its key and version
      */
@@ -297,8 +297,8 @@ public abstract class Dao<R, K> {
     }
 
     /**
-     * Sets all matching rows to the values of this record, except for the key, and returns their
-     * number. Increments the version, as any other update does.
+     * Sets the updatable columns of all matching rows, except the key, to this record's values, and
+     * returns the number of rows. Increments the version, as any other update does.
      */
     public final int updateWhere(Condition where, R values) {
         return byCondition().changes().update(where, values, false);

@@ -34,8 +34,8 @@ import java.util.function.Supplier;
  * });
  * }</pre>
  *
- * <p>Connections are opened in the background, so a program can start while its database is down,
- * and works as soon as the database is back.
+ * <p>Connections are opened in the background, so a program can start while its database is down
+ * (unless it runs migrations), and works as soon as the database is back.
  */
 public final class Database implements Resource {
 
@@ -74,7 +74,7 @@ public final class Database implements Resource {
     /**
      * Opens the database configured in the settings, and runs its migrations if they are enabled.
      *
-     * @throws IllegalArgumentException if the database is not supported
+     * @throws IllegalArgumentException if the database is not supported, or migrations lack Flyway
      * @throws StatementRefused if a migration fails
      */
     public static Database of(Settings settings) {
@@ -242,7 +242,7 @@ public final class Database implements Resource {
         }
     }
 
-    /** Rolls back everything since {@link #hold}. */
+    /** Rolls back all changes made since {@link #hold}, and uses the pool again. */
     void undo() {
         var last = held;
         held = null;

@@ -12,8 +12,8 @@ public final class DatabaseOptions {
     /**
      * The JDBC URL of the database, with user and password if needed: {@code
      * jdbc:postgresql://db/shop?user=shop}. If empty, it is built from {@code DB_HOST} and the
-     * other {@code DB_} settings; if that is empty too, an H2 database in the folder {@code data}
-     * is used.
+     * other {@code DB_} settings; if {@code DB_HOST} is empty too, an H2 database in the folder
+     * {@code data} is used.
      */
     public static final Option<String> URL = Option.text("GDD_DB_URL", "").secret();
 
@@ -50,7 +50,7 @@ public final class DatabaseOptions {
 
     /**
      * How long a call waits for a free connection before it fails. A longer time outlasts bursts,
-     * and lets requests pile up while the database is overloaded.
+     * but lets requests pile up while the database is overloaded.
      */
     public static final Option<Duration> CONNECTION_TIMEOUT =
             Option.seconds("GDD_DB_CONNECTION_TIMEOUT", Duration.ofSeconds(10))

@@ -3,8 +3,8 @@ package io.doudou.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection was lost after a change was sent and before its result arrived, so the change may
- * or may not have been applied. Check before retrying.
+ * The connection was lost during a commit, or during a statement outside a transaction, so a change
+ * may or may not have been applied. Check before retrying.
  */
 public final class OutcomeUnknown extends DatabaseException {
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the columns for which a row has a value: not null, not zero, not false, not empty. */
+/** Finds the columns for which a row has a value, as {@link Column#isPresent} defines it. */
 final class PresentCells extends Cells {
 
     private final List<Column<?>> columns = new ArrayList<>();

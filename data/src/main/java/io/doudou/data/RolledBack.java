@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * A JUnit extension that rolls back each test's database changes, including those made by its
- * requests to a service. JUnit must be on the class path.
+ * requests to a service that uses the same {@link Database}. JUnit must be on the class path.
  *
  * <pre>{@code
  * static final Database DATABASE = Database.at("jdbc:postgresql://localhost/shop_test");

@@ -26,7 +26,7 @@ public final class Row {
     /**
      * Reads the next column, which must be {@code column}.
      *
-     * @throws SQLException also if the column is {@code NULL} but the component is not nullable
+     * @throws SQLException also if the column is {@code NULL} but the record cannot hold null
      */
     public <T> T get(Column<T> column) throws SQLException {
         return get(column, column.type());

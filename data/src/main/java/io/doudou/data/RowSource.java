@@ -51,7 +51,7 @@ final class RowSource<R> implements Source<R> {
             // Even a lost connection must be returned to the pool.
             try (connection) {
                 query.close();
-                // Under RolledBack, a rollback also undoes the writes since the stream began.
+                // Prefers a commit: under RolledBack, a rollback undoes later writes too.
                 if (hasFailed) {
                     connection.rollback();
                 } else {

@@ -2,7 +2,7 @@ package io.doudou.data;
 
 import org.jspecify.annotations.Nullable;
 
-/** The database rejected a statement. Repeating the statement by itself will not help. */
+/** The database rejected a statement. A retry rarely helps, except after a conflict. */
 public sealed class StatementRefused extends DatabaseException
         permits ConstraintViolated, TransactionConflict, ValueOutOfRange {
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Builds and caches the single-row statements of one table. */
+/** Builds the SQL statements of one table, and caches the most common ones. */
 final class TableSql {
 
     private static final String VALUES = " values ";
@@ -60,7 +60,7 @@ final class TableSql {
         return new Statement(one.sql() + (", " + values).repeat(rows - 1), one.parameters());
     }
 
-    /** Changes all columns of the row that has the key, and the version if there is one. */
+    /** Sets all updatable columns of the row that matches in key and, if there is one, version. */
     Statement update() {
         return update;
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * @param isReadOnly whether the database may reject writes and optimize for reading
  * @param isolation the isolation level; empty for the database's default
- * @param limit the timeout after which running statements are cancelled; empty for none
- * @param attemptsMax the maximum number of attempts after conflicts with other transactions
+ * @param limit the timeout of each attempt, which cancels a running statement; empty for none
+ * @param attemptsMax the maximum number of attempts, including the first; only conflicts retry
  */
 public record Transaction(
         boolean isReadOnly,

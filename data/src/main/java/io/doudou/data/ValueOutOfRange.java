@@ -5,8 +5,8 @@ import io.doudou.fault.Fault;
 import java.io.Serial;
 
 /**
- * The database rejected a value for its column: it was too large, or had characters that the
- * column's character set lacks. Services respond with 400, as for a {@link ValueRefused}.
+ * The database rejected a value for its column: it was too large or invalid, or had characters that
+ * the column's character set lacks. Services respond with 400, as for a {@link ValueRefused}.
  */
 final class ValueOutOfRange extends StatementRefused {
 

@@ -3,7 +3,7 @@ package io.doudou.data;
 import io.doudou.fault.Answered;
 import io.doudou.fault.Fault;
 
-/** A column cannot hold a value; nothing was sent to the database. */
+/** A column cannot hold a value; the statement was not sent to the database. */
 public final class ValueRefused extends IllegalArgumentException implements Answered {
 
     private final String column;

@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param waiting the number of undelivered events
  * @param oldest when the oldest of them was published; empty if there is none
  * @param failing the number of events whose last attempt failed
- * @param nextAttempt when the first failing event is retried
- * @param failure its error message, for operators; empty if there is none
+ * @param nextAttempt the earliest time at which a failing event is retried
+ * @param failure the error of the oldest failing event, for operators; empty if there is none
  */
 record Backlog(
         long waiting,

@@ -139,7 +139,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Stops immediately; undelivered events stay in the table. Interrupts calls to the broker, but
+     * Stops delivering; undelivered events stay in the table. Interrupts calls to the broker, but
      * not database access, because H2 would close its file.
      */
     @Override

@@ -37,14 +37,14 @@ import java.util.List;
  * io.doudou.data.DatabaseException} if the event was not stored. Delivery is at least once: if a
  * process dies after delivering an event and before recording that, the event is delivered again.
  *
- * <p>Events with the same topic and {@link Message#KEY} are delivered in order; other events do not
- * wait for each other.
+ * <p>Events with the same topic and {@link Message#KEY} are delivered in order; a slow or failing
+ * event delays unrelated events only briefly.
  */
 public final class Outbox implements Broker, Resource {
 
     private static final Logger LOG = System.getLogger(Outbox.class.getName());
 
-    /** How long startup waits for the table if the database is slow or down. */
+    /** How long startup and {@code publish} wait for the table if the database is slow or down. */
     private static final Duration TABLE_WAIT = Duration.ofSeconds(3);
 
     /** How long delivery continues at shutdown; other processes deliver the rest. */
@@ -85,7 +85,7 @@ public final class Outbox implements Broker, Resource {
     }
 
     /**
-     * Stores an event, in the current transaction if there is one. It is delivered at once after
+     * Stores an event, in the current transaction if there is one. Its delivery begins right after
      * the commit.
      *
      * @throws io.doudou.data.DatabaseException when it was not stored

@@ -46,7 +46,7 @@ public abstract sealed class Catalog
         return dialect;
     }
 
-    /** The sorted names of all tables that are visible without a schema prefix. */
+    /** The sorted names of all tables in the connection's current schema. */
     public abstract List<String> tables() throws SQLException;
 
     /** The table of that name; empty when there is none. */

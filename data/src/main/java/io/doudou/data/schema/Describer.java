@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Derives a record description from an existing table: the inverse of {@link Planner}. The record
- * maps back to the same table, because a column gets an explicit SQL type wherever its component
- * does not imply it.
+ * maps back to the same columns, because a column gets an explicit SQL type wherever the type of
+ * its record component does not imply it.
  */
 public final class Describer {
 
@@ -31,7 +31,7 @@ public final class Describer {
         this.catalog = catalog;
     }
 
-    /** Describes the record for a table; its name is left empty. */
+    /** Describes the record for a table; the name of the record class is left empty. */
     public RecordDescription describe(TableDefinition table) throws SQLException {
         var columns = new ArrayList<RecordDescription.Column>();
         for (var column : table.columns()) {
@@ -110,7 +110,7 @@ public final class Describer {
                                 .anyMatch(key -> key.columns().contains(column.name())));
     }
 
-    /** Whether the database sets the column to the current time automatically. */
+    /** Whether the column's default is the current time. */
     public static boolean isTimeOfChange(RecordDescription.Column column) {
         return column.options().startsWith("default ")
                 && NOW.matcher(column.options().substring("default ".length())).matches();

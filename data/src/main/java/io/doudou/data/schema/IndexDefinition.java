@@ -7,7 +7,7 @@ import java.util.Locale;
  * An index.
  *
  * @param columns the column names, followed by {@code desc} for descending order; empty for an
- *     expression index or a partial index, which is never changed
+ *     index that a record cannot declare (expression, partial), which the planner normally keeps
  */
 public record IndexDefinition(String name, boolean unique, List<String> columns) {
 

@@ -6,7 +6,7 @@ import java.util.List;
  * The changes that update the existing tables to match their records.
  *
  * @param changes in execution order
- * @param left changes that were skipped because they could lose data and that was not allowed
+ * @param left drops and other changes that could lose data, skipped because they are not allowed
  * @param obstacles problems that the user must resolve first
  */
 public record Plan(List<Change> changes, List<String> left, List<String> obstacles) {

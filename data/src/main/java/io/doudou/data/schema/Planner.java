@@ -50,7 +50,7 @@ public final class Planner {
     /**
      * The planning options.
      *
-     * @param allowDrop whether changes that lose data are allowed
+     * @param allowDrop whether to plan drops, even of indexes, and changes that could lose data
      * @param renames old names to new ones: {@code t_book} to {@code book}, {@code book.name} to
      *     {@code title}
      */
@@ -299,7 +299,7 @@ public final class Planner {
         return wanted.checks().stream().anyMatch(each -> each.name().equalsIgnoreCase(old.name()));
     }
 
-    /** MySQL makes one for each foreign key. */
+    /** MySQL creates an index for each foreign key. */
     private static boolean isOfForeignKey(IndexDefinition index, TableDefinition table) {
         return table.foreignKeys().stream().anyMatch(key -> key.columns().equals(index.columns()));
     }

@@ -53,7 +53,7 @@ public record RecordDescription(
     /**
      * One column.
      *
-     * @param kind the component's type: {@code LONG}, {@code STRING}, {@code ENUM}, {@code JSON}
+     * @param kind the record component's type, such as {@code LONG}, {@code ENUM} or {@code JSON}
      * @param constants those of an enum
      * @param length in characters or bytes; 0 for no limit
      * @param precision that of a decimal; 0 if unspecified

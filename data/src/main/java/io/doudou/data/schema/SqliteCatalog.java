@@ -144,7 +144,7 @@ final class SqliteCatalog extends Catalog {
         return checks;
     }
 
-    /** Describes each clause of a table that {@link #read} does not read. */
+    /** Describes the main clauses that {@link #read} skips, such as collations. */
     static List<String> unreadClauses(String createTable) {
         var words = body(createTable.toLowerCase(Locale.ROOT));
         var clauses = new ArrayList<String>();

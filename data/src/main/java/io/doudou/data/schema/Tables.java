@@ -27,12 +27,12 @@ public final class Tables {
     private Tables() {}
 
     /**
-     * Creates and extends the tables of these records. Changes that could lose data are skipped and
-     * logged.
+     * Creates and extends the tables of these records. Drops and other changes that could lose data
+     * are skipped and logged.
      *
-     * @throws IllegalStateException if existing rows would lack a value, a primary key differs, a
-     *     referenced SQLite table would be rebuilt in a transaction, or a record was not compiled
-     *     with the annotation processor
+     * @throws IllegalStateException if existing rows would lack a value, a primary key differs, an
+     *     SQLite table cannot be rebuilt safely (as in a transaction, if others refer to it), or a
+     *     record was not compiled with the annotation processor
      */
     public static void update(Database database, Class<?>... records) {
         update(database, Arrays.stream(records).map(Tables::describe).toList());

@@ -18,7 +18,7 @@ final class TemporaryTables {
         this.ddl = new Ddl(catalog.dialect());
     }
 
-    /** The columns and checks of a table, in the order in which they were asked for. */
+    /** The columns and checks of a table, in their order, as the database spells them. */
     TableDefinition of(TableDefinition wanted) throws SQLException {
         var checks = new ArrayList<CheckDefinition>();
         for (var check : wanted.checks()) {
