@@ -37,9 +37,10 @@ import javax.tools.StandardLocation;
 
 /**
  * The annotation processor. Generates routes, a client, codecs and OpenAPI documents for each
- * {@code @Service} interface, publishers and listeners for each topic interface, and a DAO for each
- * {@code @Table} record. The output for a type depends only on that type, the types that it uses
- * and its field-number files, so incremental builds may process just the changed interfaces.
+ * {@code @Service} interface (only client and codecs if it is {@code @Remote}), publishers and
+ * listeners for each topic interface, and a DAO for each {@code @Table} record. The output for a
+ * type depends only on that type, the types that it uses and its field-number files, so incremental
+ * builds may process just the changed interfaces.
  */
 public final class DoudouProcessor extends AbstractProcessor {
 
@@ -57,9 +58,7 @@ public final class DoudouProcessor extends AbstractProcessor {
     /** Types that refer to a type that is not generated yet; they are retried each round. */
     private final List<String> deferred = new ArrayList<>();
 
-    /**
-     * All types, because the compiler warns about the options of a processor that it never calls.
-     */
+    /** All annotations, because the compiler warns about the options of an unused processor. */
     @Override
     public Set<String> getSupportedAnnotationTypes() {
         return Set.of("*");
@@ -115,7 +114,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         return types;
     }
 
-    /** Whether the interface itself is annotated, not only its methods. */
+    /** Whether the type has {@code @Service}. */
     static boolean isService(TypeElement type) {
         return is(type, SERVICE);
     }

@@ -19,7 +19,7 @@ public final class Checks {
                 .toList();
     }
 
-    /** Returns all rule violations of a service; empty if it can be generated. */
+    /** Returns all rule violations of a service; empty if there are none. */
     public static List<Problem> of(Service service) {
         return Stream.of(
                         RouteRules.of(service),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Checks that each route has a unique, well-formed path whose variables match parameters. */
+/** Checks that routes are well-formed, match parameters, and are unique unless {@code @Remote}. */
 final class RouteRules {
 
     /** Segments of a URL's path without escapes (RFC 3986, 3.3), or one variable. */

@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A constraint from an annotation of {@code jakarta.validation.constraints}. Null always passes;
- * {@code @NotNull} is not stored here, but makes the {@link TypeUse} non-nullable.
+ * A constraint from a validation annotation, standard or custom. Null passes all but {@link
+ * Limit.Given}; whether a value may be null is otherwise decided by {@link TypeUse#nullable}.
  *
  * @param rule the message that follows the value's name, such as "must be at most 100"
  */

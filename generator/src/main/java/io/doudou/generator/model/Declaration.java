@@ -17,7 +17,7 @@ public sealed interface Declaration {
      * A record.
      *
      * @param arguments its type arguments; empty unless it is generic
-     * @param checked whether it has an explicit constructor, which may reject values
+     * @param checked whether it has an explicit canonical constructor, which may reject values
      * @param invariants constraints on the record as a whole
      * @param closed whether unknown JSON members in requests are rejected
      * @param members the allowed number of JSON members

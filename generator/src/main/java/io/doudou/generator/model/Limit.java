@@ -48,7 +48,7 @@ public sealed interface Limit {
     /** A time before or after now. */
     record Moment(boolean past, boolean orPresent) implements Limit {}
 
-    /** {@code @NotNull} on a record's method; elsewhere it makes the type non-nullable. */
+    /** {@code @NotNull} on a record's method; elsewhere {@link TypeUse#nullable} decides. */
     record Given() implements Limit {}
 
     /**

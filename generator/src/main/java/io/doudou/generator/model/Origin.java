@@ -1,6 +1,6 @@
 package io.doudou.generator.model;
 
-/** A source position at which a problem found later can be reported. Opaque outside the reader. */
+/** A source position at which a problem found later can be reported. Opaque to the checks. */
 public interface Origin {
 
     /** For values that come from no source. */

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 /**
  * One parameter of a method, bound to its location in the request.
  *
- * <p>On {@code GET} and {@code DELETE} a record is flattened into the query: {@link #components}
- * then holds one parameter for each component, with dotted names for nested records ({@code
- * page.size}), and the record itself is not sent.
+ * <p>A record in the query, as on {@code GET}, is flattened unless it is a {@code @DeepObject}:
+ * {@link #components} then holds one parameter for each record component, with dotted names for
+ * nested records ({@code page.size}), and the record itself is not sent.
  *
  * @param name the Java name
  * @param wireName the name in the request; for {@link Place#BODY} the name in validation messages

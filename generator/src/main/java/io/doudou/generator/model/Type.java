@@ -73,7 +73,7 @@ public sealed interface Type {
         }
     }
 
-    /** A {@code Change}: a component that distinguishes "missing" from every value, even null. */
+    /** A {@code Change}: a record component that tells "missing" from every value, even null. */
     record ChangeOf(TypeUse value) implements Type {}
 
     /** An {@code Object}: any JSON value. */

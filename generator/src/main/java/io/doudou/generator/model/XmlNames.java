@@ -1,7 +1,7 @@
 package io.doudou.generator.model;
 
 /**
- * How a component is written in XML.
+ * How a record component is written in XML.
  *
  * @param name the name of its element or attribute
  * @param elements the element name for the items of a wrapped list; empty if there is no wrapper

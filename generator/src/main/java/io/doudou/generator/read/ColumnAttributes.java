@@ -8,7 +8,7 @@ import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 
 /**
- * The attributes of {@code @Column} and {@code @Lob} on a component; zero or empty where unset.
+ * The attributes of {@code @Column} and {@code @Lob} on a record component; unset sizes are 0.
  *
  * @param isLarge whether the size is unlimited
  */

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 import javax.lang.model.element.AnnotationMirror;
 
-/** Reads defaults and examples of parameters and components: our annotations and Swagger's. */
+/** Reads defaults and examples of parameters and record components, also Swagger's examples. */
 final class HintReader {
 
     private static final String DEFAULT = "io.doudou.service.Default";

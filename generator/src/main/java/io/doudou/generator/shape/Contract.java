@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One service interface of a package: its message descriptors and its present field-number file.
+ * One service or topic interface: its message descriptors and its current field-number file.
  *
  * @param name the simple name of the interface
  */

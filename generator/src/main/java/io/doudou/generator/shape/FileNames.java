@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Renames the messages of an interface that was generated from a {@code .proto} file as they are
- * called there: nested ones are {@code Order.Line}, and a message without fields is {@code
- * google.protobuf.Empty}.
+ * called there: nested ones are {@code Order.Line}, and the message for no parameters or no result
+ * is {@code google.protobuf.Empty}.
  */
 final class FileNames {
 

@@ -25,7 +25,7 @@ public final class NumberLock {
     /** Follows the name of the interface: {@code GreeterService.proto.lock}. */
     public static final String SUFFIX = ".proto.lock";
 
-    /** The file for messages that interfaces of one package share: {@code messages.proto.lock}. */
+    /** The base name of the file for a package's shared messages: {@code messages.proto.lock}. */
     public static final String SHARED = "messages";
 
     /** A file without lines. */
@@ -212,8 +212,7 @@ public final class NumberLock {
      *
      * @param lock the file of the service
      * @param shared the file of the package
-     * @param problems why the change would break existing clients; if there are any, the other
-     *     components are not used
+     * @param problems why the change would break existing clients; if any, discard this result
      */
     public record Numbered(
             Shapes shapes, NumberLock lock, NumberLock shared, List<Problem> problems) {

@@ -32,7 +32,7 @@ public final class PackageNumbers {
     /**
      * The numbered interfaces.
      *
-     * @param contracts sorted by name
+     * @param contracts by interface name
      * @param shared the package's field-number file; empty if nothing is shared
      * @param names the types in the package's file, if there is one
      */

@@ -31,8 +31,8 @@ import java.util.Set;
 /**
  * Derives the message descriptors of a service. Fields are numbered in component order.
  *
- * <p>A type that protobuf cannot express (a list of lists, a nullable list element, a result that
- * is not a record) is wrapped in a message with the single field {@code value}.
+ * <p>A type that protobuf cannot express (a list of lists, a nullable list element, a scalar or
+ * list as a result) is wrapped in a message with the single field {@code value}.
  */
 public final class ShapesReader {
 

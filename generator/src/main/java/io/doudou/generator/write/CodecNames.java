@@ -119,7 +119,7 @@ final class CodecNames {
 
     /**
      * An explicit type argument for a generic method. Type inference takes about a tenth of the
-     * compile time of a large service, so it is omitted only in small ones.
+     * compile time of a large service, so the argument is omitted only in small services.
      */
     CodeBlock witness(TypeName type) {
         return pieces.isOne() ? CodeBlock.of("") : CodeBlock.of("<$T>", type);

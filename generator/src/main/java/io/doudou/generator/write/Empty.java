@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Generates the values of absent components, and the conditions for omitting empty ones. */
+/** Generates the values of absent record components, and the conditions to omit empty ones. */
 final class Empty {
 
     private Empty() {}

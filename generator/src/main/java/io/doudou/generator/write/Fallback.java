@@ -8,7 +8,7 @@ import io.doudou.generator.model.Type;
 
 import java.util.Optional;
 
-/** Writes the default value of a component that is missing from the input. */
+/** Writes the default value of a record component that is missing from the input. */
 final class Fallback {
 
     private Fallback() {}

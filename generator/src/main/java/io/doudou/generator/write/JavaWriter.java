@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes the Java classes of one service: routes, client, codecs and message descriptors. */
+/** Writes the Java classes of one service, topic interface or {@code @Table} record. */
 public final class JavaWriter {
 
     /** The {@code @Generated} annotation, which not every module can read. */

@@ -239,7 +239,7 @@ public final class OpenApiWriter {
 
     /**
      * JSON, and for messages from a {@code .proto} file also protobuf's JSON mapping. The latter
-     * has no schema, because the file describes it better.
+     * has no detailed schema, because the file describes it better.
      */
     private Json.Members result(Method method, TypeUse result) {
         var type = method.givesNamedJson() ? method.notes().mediaType() : JSON;

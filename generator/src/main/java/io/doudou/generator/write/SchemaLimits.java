@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Converts the constraints of one value to schema keywords. Of several of one kind the strictest
- * wins; a constraint without a keyword becomes a sentence in the description.
+ * Converts the constraints of one value to schema keywords. Of several bounds the strictest wins; a
+ * constraint without a keyword becomes a sentence in the description.
  */
 final class SchemaLimits {
 

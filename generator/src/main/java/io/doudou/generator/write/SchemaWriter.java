@@ -28,7 +28,7 @@ final class SchemaWriter {
         this.dialect = dialect;
     }
 
-    /** A reference to a component, with a description. */
+    /** A reference to a named schema, with a description. */
     Json.Members reference(String name, String doc) {
         return dialect.reference(reference(name), Json.object().putText("description", doc));
     }
@@ -79,9 +79,7 @@ final class SchemaWriter {
         return isText ? new Json.Text(text) : new Json.Literal(text);
     }
 
-    /**
-     * Adds the component of a declaration, and for a sealed interface one for each of its records.
-     */
+    /** Adds the named schema of a declaration, and those of a sealed interface's variants. */
     void putComponents(Json.Members components, Declaration declaration, Service service) {
         switch (declaration) {
             case RecordType type ->
@@ -242,8 +240,8 @@ final class SchemaWriter {
 
     /**
      * A sealed interface becomes {@code oneOf} of its records, each with the discriminator. These
-     * are components of their own, {@code Choice.Record}, because a record that is used by itself
-     * has no discriminator. The dot avoids a clash with the name of a Java type.
+     * are named schemas of their own, {@code Choice.Record}, because a record that is used by
+     * itself has no discriminator. The dot avoids a clash with the name of a Java type.
      */
     private void putSealed(Json.Members components, ChoiceType type, Service service) {
         if (type.discriminator().isEmpty()) {

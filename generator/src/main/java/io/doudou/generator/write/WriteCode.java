@@ -178,8 +178,8 @@ final class WriteCode {
     }
 
     /**
-     * Writes a record. When it implements a sealed interface, both encodings share a method for the
-     * fields.
+     * Writes a record. If it implements a sealed interface, its fields get a method of their own,
+     * which is used with and without the discriminator.
      */
     private MethodSpec record(TypeUse use, Declaration.RecordType record) {
         var fields =
