@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The steps of the demo in order. Each prints a command, runs it, and checks the result. */
+/** The steps of the demo. Most print a command and its result; a wrong result ends the demo. */
 final class Tour {
 
     private static final int USUAL_PORT = 6060;

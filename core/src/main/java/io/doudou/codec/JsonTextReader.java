@@ -29,7 +29,7 @@ final class JsonTextReader extends JsonReader {
     private final Values values;
     private final boolean tolerant;
 
-    /** The remaining budget for re-reading objects that have no discriminator. */
+    /** The remaining budget for input that is read twice to find out its type. */
     private final Effort effort;
 
     /** The number of skipped members and unknown constants. */
@@ -42,8 +42,8 @@ final class JsonTextReader extends JsonReader {
     private boolean isEmptyKept;
 
     /**
-     * The required member that a form or XML lacks, because its list is empty or by mistake; empty
-     * if the value is present.
+     * The name of the required member being read, if the form or XML omits it, as it omits an empty
+     * list; otherwise empty.
      */
     private String absent = "";
 
@@ -526,7 +526,7 @@ final class JsonTextReader extends JsonReader {
         chosen = tag;
     }
 
-    /** Treats everything since then as one value, for the next check. */
+    /** Makes the next check skip the value if problems were added after this count. */
     void valueBeganAt(int problemCount) {
         before = problemCount;
     }
@@ -569,7 +569,7 @@ final class JsonTextReader extends JsonReader {
             long value = tokens.longValue();
             return value >= min && value <= max ? value : wrong(type.rule(), 0L);
         }
-        var exact = tolerant ? rounded() : Numbers.bigInteger(tokens.text());
+        var exact = tolerant ? truncated() : Numbers.bigInteger(tokens.text());
         if (exact == null || exact.bitLength() >= Long.SIZE) {
             return wrong(type.rule(), 0L);
         }
@@ -584,12 +584,12 @@ final class JsonTextReader extends JsonReader {
     }
 
     /** The number without its fraction. */
-    private @Nullable BigInteger rounded() {
+    private @Nullable BigInteger truncated() {
         var value = Numbers.decimal(tokens.text().strip());
         return value == null ? null : value.toBigInteger();
     }
 
-    /** Whether the next token is a number within the length limit. */
+    /** Whether the current token is a number, or a string that may be one, and not too long. */
     private boolean number() {
         before = problems.count();
         boolean isNumber =
@@ -633,13 +633,13 @@ final class JsonTextReader extends JsonReader {
         return true;
     }
 
-    /** A placeholder result after a problem; never used. */
+    /** Null: the placeholder after a problem, or an unknown enum constant in a response. */
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
     private static <T extends @Nullable Object> T standIn() {
         return null;
     }
 
-    /** Counts the bytes that are re-read for objects without a discriminator. */
+    /** Counts the bytes that are read twice, as those of objects without a discriminator are. */
     private static final class Effort {
 
         private static final long BYTES_MIN = 1 << 20;

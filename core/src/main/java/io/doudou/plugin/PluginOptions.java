@@ -37,7 +37,8 @@ public final class PluginOptions {
 
     /**
      * How often a node renews its registration; must be shorter than {@link #REGISTER_TTL}. Lower
-     * values tolerate more lost renewals, but add load on the registry.
+     * values tolerate more lost renewals, but add load on the registry. Unless chosen, a third of
+     * the TTL, which makes 2s.
      */
     public static final Option<Duration> REGISTER_INTERVAL =
             Option.seconds("GDD_REGISTER_INTERVAL", Duration.ofSeconds(2))

@@ -21,21 +21,21 @@ import java.util.random.RandomGenerator;
  * Reconnects parts of a cluster that were separated: remembers the addresses of former members, and
  * tries them and the seeds at a low rate.
  *
- * <p>A seed that goes away is tried at once and often, because it is probably restarting and knows
+ * <p>A seed that goes away is tried often for a minute, because it is probably restarting and knows
  * no other member: until it is found, new nodes would join it and form a second cluster. While none
  * of the configured seeds is a member, the same is done for every member that goes away.
  *
  * <p>memberlist forgets a member some time after its death, so the halves of a cluster that were
  * separated for longer never find each other again. Here one response is enough: an exchange with
- * one member of the other half brings all of it. The rate is that of the whole cluster: the more
- * members search, the less often each of them does.
+ * one member of the other half brings all of it. In a cluster of more than ten, each member skips
+ * attempts at random, so that the total rate stays that of ten.
  */
 final class Reconnector {
 
     /** Up to this many members search at the full rate. */
     private static final int LOOKING_AT_FULL_RATE = 10;
 
-    /** An address is tried at the full rate for this long, then more rarely, then forgotten. */
+    /** A dead member is tried at the full rate for this long; one that left, only rarely. */
     private static final long FRESH_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** For this long after it went away a seed is assumed to be restarting. */
@@ -162,7 +162,7 @@ final class Reconnector {
             return;
         }
         if (nowNanos - 2 * intervalNanos < parts.rules.conflictOnSelfNanos()) {
-            // Other members may accept the name of this node by now.
+            // Another node has recently claimed this node's name; the claim may be gone by now.
             parts.exchanges.exchangeWithRandomMember(nowNanos);
         }
         absent.values().removeIf(place -> nowNanos - place.sinceNanos > FORGOTTEN_NANOS);

@@ -35,7 +35,7 @@ public final class Arguments {
     }
 
     /**
-     * Wraps a message in another encoding. It is decoded lazily, so a rejected caller costs no
+     * Wraps a message in any encoding. It is decoded lazily, so a rejected caller costs no
      * decoding; an invalid message causes a fault at first access.
      */
     public static Arguments in(Body.Bytes message) {
@@ -73,7 +73,8 @@ public final class Arguments {
     /**
      * The values of one parameter as texts: a list has several.
      *
-     * @throws IllegalArgumentException when it is an object, or a list of such
+     * @throws IllegalArgumentException when it is an object, or a list with an object, a list or
+     *     null
      */
     List<String> texts(String name) {
         var json = members().get(name);

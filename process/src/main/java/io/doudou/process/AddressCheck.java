@@ -18,7 +18,7 @@ public final class AddressCheck {
     private static final Logger LOG = System.getLogger(AddressCheck.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** A host with a leading dot is a pod's name, which resolves only once the pod is ready. */
+    /** If this setting begins with a dot, it names a pod, which resolves only once it is ready. */
     private static final String MEMBER_HOST = "GDD_MEM_HOST";
 
     private static final Duration UNTIL_PODS_ARE_KNOWN = Duration.ofMinutes(1);

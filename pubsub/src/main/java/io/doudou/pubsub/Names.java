@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * href="https://cloud.google.com/pubsub/docs/pubsub-basics#resource_names">allows</a> 3 to 255
  * characters of a few kinds. Other names get a hash. Immutable.
  *
- * @param prefix begins all of them
+ * @param prefix the start of every topic and subscription name
  */
 record Names(String project, String prefix) {
 

@@ -34,7 +34,7 @@ final class MessageEncoding {
     /** The most bytes of a name in AMQP. */
     private static final int NAME_BYTES_MAX = 255;
 
-    /** Longer media types are only in the headers. */
+    /** Media types of this length or more are sent only as a header. */
     private static final int TYPE_CHARS_MAX = 80;
 
     /** The overhead of a header: two lengths and a type. */
@@ -86,7 +86,7 @@ final class MessageEncoding {
     }
 
     /**
-     * Reads a message of any program.
+     * Reads a message, which need not come from Doudou or go-micro.
      *
      * @param topic of the subscription
      * @throws IllegalArgumentException when it exceeds the limits of a message

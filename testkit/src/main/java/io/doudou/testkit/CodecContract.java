@@ -27,15 +27,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The contract test for codecs that can encode any message type. Extend it for each implementation:
- *
- * <pre>{@code
- * class CborContractTest extends CodecContract {
- *     protected Codec codec() {
- *         return new Cbor();
- *     }
- * }
- * }</pre>
+ * The contract test for codecs that can encode any message type. A subclass returns its codec from
+ * {@link #codec}, and writes two extreme messages by hand: {@link #nested} and {@link
+ * #emptyMembers}.
  */
 @Timeout(60)
 public abstract class CodecContract {
@@ -346,7 +340,7 @@ public abstract class CodecContract {
                 .isInstanceOf(Malformed.class);
     }
 
-    /** Returns nodes nested to this depth, encoded by this codec. */
+    /** Encodes a {@code Node} that is nested to this depth through its {@code children}. */
     protected abstract byte[] nested(int depth);
 
     @Test
@@ -361,6 +355,6 @@ public abstract class CodecContract {
         }
     }
 
-    /** Returns a message whose first field is a list of {@code count} empty messages. */
+    /** Encodes a message whose first field, {@code all}, has {@code count} empty messages. */
     protected abstract byte[] emptyMembers(int count);
 }

@@ -58,8 +58,8 @@ final class ImageValue {
     }
 
     /**
-     * The text with another image for the container of this name; for the first container when none
-     * has the name. Empty when there is no container with an image.
+     * Replaces the image of the container with this name, or else of the first container that has
+     * an image. Empty when none has.
      */
     static Optional<String> replace(String text, String container, String image) {
         var value = new ImageValue(text);

@@ -36,7 +36,7 @@ public final class StartScript {
         return write("bin/" + service.name(), text, "rwxr-xr-x");
     }
 
-    /** Script lines that require Java 25; an older JVM would only report an unknown option. */
+    /** Script lines that find Java, and exit if it is older than 25 with a clear message. */
     private String installedJava() {
         return """
         ${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -74,7 +74,7 @@ public final class StartScript {
         StateDirectory=%1$s
         WorkingDirectory=/var/lib/%1$s
         Restart=on-failure
-        # 143: ended by SIGTERM. The timeout is longer than GDD_GRACE_TIMEOUT.
+        # 143: ended by SIGTERM. Keep the timeout above GDD_GRACE_TIMEOUT.
         SuccessExitStatus=143
         TimeoutStopSec=30
         NoNewPrivileges=yes

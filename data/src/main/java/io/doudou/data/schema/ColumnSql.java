@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.doudou.data.Dialect;
 
-/** The SQL type of each kind of component in each database. */
+/** The SQL type of each kind of record component in each database. */
 final class ColumnSql {
 
     /** MySQL counts four bytes for each character, and has 65,535 for a row. */

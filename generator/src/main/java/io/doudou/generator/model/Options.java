@@ -32,7 +32,7 @@ public record Options(
         WHOLE
     }
 
-    /** How component names are written; both are read. */
+    /** How the names of record components are written in JSON; both forms are read. */
     public enum Names {
         CAMEL,
         SNAKE

@@ -15,7 +15,7 @@ final class CollectedBody {
         this.bytesMax = bytesMax;
     }
 
-    /** Consumes a chunk from {@code in}; false, consuming nothing, if it exceeds the limit. */
+    /** Consumes a chunk from {@code in}; false, consuming nothing, if the body gets too large. */
     boolean add(ByteBuf in, int count) {
         if (size + (long) count > bytesMax) {
             return false;
