@@ -11,6 +11,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Adds to each application the logins that its settings ask for. */
@@ -31,11 +32,8 @@ public final class LoginExtension implements Extension {
     @Override
     public void extend(Application application) {
         var settings = application.settings();
-        // Before the token of the program: the first filter that sets Authorization wins.
-        if (settings.hasNameEnding(ServiceLogins.SUFFIX)) {
-            application.callFilter(new ServiceLogins(settings, Ticker.system()));
-        }
         var logins = new ArrayList<Authenticator>();
+        var programToken = Optional.<ProgramToken>empty();
         if (!settings.get(LoginOptions.ISSUER).isEmpty()) {
             warnOfPlainText(settings.get(LoginOptions.ISSUER));
             var issuer = application.use(Issuer.of(settings, Ticker.system()));
@@ -44,8 +42,7 @@ public final class LoginExtension implements Extension {
                 logins.add(BrowserSessions.of(settings, issuer, Ticker.system()));
             }
             if (!settings.get(LoginOptions.CLIENT_ID).isEmpty()) {
-                var own = ProgramToken.of(settings, issuer, Ticker.system());
-                application.callFilter(new ProgramCalls(settings, own));
+                programToken = Optional.of(ProgramToken.of(settings, issuer, Ticker.system()));
             }
         }
         var keys = Secrets.of(settings, LoginOptions.API_KEYS);
@@ -60,7 +57,13 @@ public final class LoginExtension implements Extension {
             logins.add(SameSite.guard(settings, CertificateAuthenticator.of(settings)));
         }
         var all = settings.get(LoginOptions.SCHEME_ROLES) ? SchemeRoles.around(logins) : logins;
+        // The first call filter that sets Authorization wins, and authenticate adds the one that
+        // forwards the caller's credentials. A caller must never get the roles of the program.
         all.forEach(application::authenticate);
+        if (settings.hasNameEnding(ServiceLogins.SUFFIX)) {
+            application.callFilter(new ServiceLogins(settings, Ticker.system()));
+        }
+        programToken.ifPresent(own -> application.callFilter(new ProgramCalls(settings, own)));
     }
 
     /** The keys come from the issuer, too, so plain HTTP is safe only on this machine. */

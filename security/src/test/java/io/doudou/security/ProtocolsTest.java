@@ -142,7 +142,7 @@ class ProtocolsTest {
     }
 
     @Test
-    void callsWithoutACallerHaveATokenOfTheProgram() {
+    void onlyCallsWithoutACallerHaveATokenOfTheProgram() {
         var service =
                 services.application(Map.of("GDD_LOGIN_ROLES", "roles"))
                         .serve(Greeter.routes())
@@ -160,6 +160,10 @@ class ProtocolsTest {
         assertThat(Greeter.greet(greeter, 1)).isEqualTo("librarian");
         assertThat(Greeter.greet(greeter, 2)).isEqualTo("librarian librarian");
         assertThat(services.issuer().tokenRequests()).isEqualTo(1);
+        assertThat(greet(caller("grace", "librarian"), greeter)).isEqualTo("grace grace");
+        assertThatThrownBy(() -> greet(caller("ada", "reader"), greeter))
+                .isInstanceOfSatisfying(
+                        Fault.class, fault -> assertThat(fault.status()).isEqualTo(403));
     }
 
     @Test
