@@ -387,13 +387,14 @@ public abstract class Dao<R, K> {
             // No stored text can contain it, and the statement would fail.
             return DSL.falseCondition();
         }
-        var found = DSL.noCondition();
-        for (var column : columns) {
-            if (!text.isEmpty() && column.type() == ColumnTypes.STRING) {
-                found = found.or(field(column).coerce(String.class).containsIgnoreCase(text));
-            }
+        if (text.isEmpty()) {
+            return DSL.noCondition();
         }
-        return found;
+        return columns.stream()
+                .filter(column -> column.type() == ColumnTypes.STRING)
+                .map(column -> field(column).coerce(String.class).containsIgnoreCase(text))
+                .reduce(Condition::or)
+                .orElse(DSL.falseCondition());
     }
 
     /**

@@ -71,6 +71,15 @@ class ConditionsTest {
     }
 
     @Test
+    void aTableWithoutTextColumnsContainsNoText() {
+        Tables.update(database, Loan.class);
+        var loans = LoanDao.of(database);
+        loans.insert(new Loan(1, 2, 14));
+        assertThat(loans.count(loans.containing("x"))).isZero();
+        assertThat(loans.count(loans.containing(""))).isOne();
+    }
+
+    @Test
     void aDaoFindsTheRowsThatJooqFinds() {
         var price = new BigDecimal("9.99");
         var published = Instant.parse("2026-01-31T10:00:00.123456Z");
