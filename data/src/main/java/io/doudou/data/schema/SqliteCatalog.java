@@ -146,10 +146,11 @@ final class SqliteCatalog extends Catalog {
 
     /** Describes the main clauses that {@link #read} skips, such as collations. */
     static List<String> unreadClauses(String createTable) {
-        var words = body(createTable.toLowerCase(Locale.ROOT));
+        var sql = createTable.toLowerCase(Locale.ROOT);
+        var words = body(sql);
         var clauses = new ArrayList<String>();
-        for (int i = 1; i + 1 < words.size(); i++) {
-            var next = words.get(i + 1);
+        for (int i = 1; i < words.size(); i++) {
+            var next = i + 1 < words.size() ? words.get(i + 1) : "";
             switch (words.get(i)) {
                 case "check" -> {
                     if (i < 2 || !words.get(i - 2).equals("constraint")) {
@@ -158,12 +159,24 @@ final class SqliteCatalog extends Catalog {
                 }
                 case "collate" -> clauses.add("the collation " + next);
                 case "as" -> clauses.add("the computed column " + next);
+                case "on" -> {
+                    if (next.equals("conflict")) {
+                        clauses.add("the clause \"on conflict\"");
+                    }
+                }
+                case "autoincrement", "deferrable" ->
+                        clauses.add("the clause \"" + words.get(i) + "\"");
                 case "update" -> {
                     if (!next.equals("no")) {
                         clauses.add("an \"on update\" action");
                     }
                 }
                 default -> {}
+            }
+        }
+        for (var option : sql.substring(sql.lastIndexOf(')') + 1).split(",", -1)) {
+            if (!option.isBlank()) {
+                clauses.add("the option \"" + option.strip() + "\"");
             }
         }
         return clauses;

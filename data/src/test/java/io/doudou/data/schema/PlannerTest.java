@@ -184,6 +184,8 @@ class PlannerTest {
             textBlock =
                     """
                     name varchar(50) CHECK (id > 0)                     | the unnamed check (id > 0)
+                    name varchar(50) unique on conflict ignore          | the clause "on conflict"
+                    name varchar(50) references word deferrable         | the clause "deferrable"
                     name varchar(50) collate nocase                     | the collation nocase
                     name varchar(50), twice as (2 * id)                 | the computed column (2 * id)
                     name varchar(50) references word on update cascade  | an "on update" action
@@ -199,6 +201,15 @@ class PlannerTest {
             execute(connection, plan(connection, PARENT, true));
             assertThat(plan(connection, PARENT, false)).isEqualTo(NOTHING);
         }
+    }
+
+    @Test
+    void autoincrementAndTheOptionsOfAnSqliteTableAreClausesToo() {
+        var counted = "create table t (id integer primary key AUTOINCREMENT) strict";
+        assertThat(SqliteCatalog.unreadClauses(counted))
+                .containsExactly("the clause \"autoincrement\"", "the option \"strict\"");
+        assertThat(SqliteCatalog.unreadClauses("create table strict (a primary key) without rowid"))
+                .containsExactly("the option \"without rowid\"");
     }
 
     private static List<String> texts(Connection connection, String query) throws SQLException {
