@@ -8,17 +8,18 @@ import io.doudou.option.Settings;
 
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
  * An option as the code declares it.
  *
- * @param constant the name of the constant that holds it
+ * @param constant the constant that holds it
  * @param comment the documentation comment above the constant, empty when there is none
  */
-record DeclaredOption(Option<?> option, String constant, String comment) {
+record DeclaredOption(Option<?> option, JavaField constant, String comment) {
 
-    private static final Pattern LINK = Pattern.compile("\\{@link \\w*#(\\w+)}");
+    private static final Pattern LINK = Pattern.compile("\\{@link (\\w*)#(\\w+)}");
     private static final Pattern TAG = Pattern.compile("\\{@\\w+\\s+([^}]*)}");
 
     /** The words that begin a comment's sentence about a machine-dependent default. */
@@ -30,7 +31,7 @@ record DeclaredOption(Option<?> option, String constant, String comment) {
                 .flatMap(type -> type.getFields().stream())
                 .filter(field -> field.getRawType().isEquivalentTo(Option.class))
                 .filter(field -> field.getModifiers().contains(JavaModifier.STATIC))
-                .map(field -> new DeclaredOption(value(field), field.getName(), comment(field)))
+                .map(field -> new DeclaredOption(value(field), field, comment(field)))
                 .sorted((one, other) -> one.option.key().compareTo(other.option.key()))
                 .toList();
     }
@@ -50,16 +51,19 @@ record DeclaredOption(Option<?> option, String constant, String comment) {
     /** The comment as plain text, with references to other options replaced by their keys. */
     private String sentence(List<DeclaredOption> all) {
         var text = comment.replaceAll("\\n\\s*\\*", "\n").replaceAll("<p>", "");
-        var named = LINK.matcher(text).replaceAll(link -> "`" + key(all, link.group(1)) + "`");
+        var named = LINK.matcher(text).replaceAll(link -> "`" + key(all, link) + "`");
         return TAG.matcher(named).replaceAll("`$1`").replaceAll("\\s+", " ").strip();
     }
 
-    private static String key(List<DeclaredOption> all, String constant) {
+    /** The key of the option that a link names; without a class, the link is to this one's. */
+    private String key(List<DeclaredOption> all, MatchResult link) {
+        var owner = link.group(1).isEmpty() ? constant.getOwner().getSimpleName() : link.group(1);
         return all.stream()
-                .filter(other -> other.constant.equals(constant))
+                .filter(other -> other.constant.getOwner().getSimpleName().equals(owner))
+                .filter(other -> other.constant.getName().equals(link.group(2)))
                 .findFirst()
                 .map(other -> other.option.key())
-                .orElse(constant);
+                .orElse(link.group(2));
     }
 
     private static Option<?> value(JavaField declared) {
