@@ -89,7 +89,7 @@ final class MicroCalls {
                     calls.apply(called.form().value(shape.request(), called.message()))
                             .with(CallMetadata.of(headers))
                             .answeredIn(called.form().encoding(shape.response()));
-            return result(service, procedure.call(call), called.form(), shape);
+            return result(procedure, procedure.call(call), called.form(), shape);
         } catch (Fault unreadable) {
             return CallResult.failed(service, unreadable);
         } catch (Malformed broken) {
@@ -98,7 +98,8 @@ final class MicroCalls {
     }
 
     private static CallResult result(
-            String service, Outcome outcome, MessageForm form, ProcedureShape shape) {
+            Procedure procedure, Outcome outcome, MessageForm form, ProcedureShape shape) {
+        var service = procedure.service();
         return switch (outcome) {
             case Outcome.Done done -> {
                 try {
@@ -111,7 +112,7 @@ final class MicroCalls {
                     CallResult.failed(service, failed.fault(), failed.document());
             case Outcome.Streaming streaming -> {
                 streaming.values().close();
-                yield CallResult.failed(service, unopened(service));
+                yield CallResult.failed(service, unopened(procedure.name()));
             }
         };
     }

@@ -87,7 +87,9 @@ final class LogSubscription implements Subscription {
     /** Without a queue: the offsets at which to stop. Confined to the reading task. */
     private Map<TopicPartition, Long> last = Map.of();
 
-    private boolean isPaused;
+    /** The delivering thread reads this, too. */
+    private volatile boolean isPaused;
+
     private long committedNanos;
     private long followedNanos;
 

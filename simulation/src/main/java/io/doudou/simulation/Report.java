@@ -84,7 +84,7 @@ final class Report {
     }
 
     private void calm(Figures.Calm calm) {
-        out.format("  converged %.2f s after the last start%n", calm.formedSeconds());
+        out.format("  converged %.2f s after the start phase%n", calm.formedSeconds());
         out.format(
                 "  ten virtual minutes took %.1f s, and %.1f s of CPU%n",
                 calm.wallSeconds(), calm.cpuSeconds());
