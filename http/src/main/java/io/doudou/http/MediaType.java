@@ -11,9 +11,7 @@ public enum MediaType {
     /** Any type: {@code Accept} is not checked, and a request body is streamed. */
     ANY("*/*"),
 
-    /**
-     * Any type; the request body is buffered before the handler starts, with the limits for JSON.
-     */
+    /** Any type; the request body is buffered before the handler starts, as JSON is. */
     WHOLE("*/*");
 
     private final String text;

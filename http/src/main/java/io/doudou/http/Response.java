@@ -157,9 +157,7 @@ public final class Response {
         return NO_CONTENT;
     }
 
-    /**
-     * 200 with a file: streamed with back-pressure and closed at the end, named as RFC 6266 says.
-     */
+    /** 200 with a file: streamed with back-pressure, closed at the end, named as in RFC 6266. */
     public static Response download(Download file) {
         return new Response(200, NO_FIELDS, new Body.Stream(file.size(), file.stream()))
                 .with("Content-Type", file.contentType())

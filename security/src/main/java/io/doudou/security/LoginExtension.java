@@ -58,7 +58,7 @@ public final class LoginExtension implements Extension {
         }
         var all = settings.get(LoginOptions.SCHEME_ROLES) ? SchemeRoles.around(logins) : logins;
         // The first call filter that sets Authorization wins, and authenticate adds the one that
-        // forwards the caller's credentials. A caller must never get the roles of the program.
+        // forwards the caller's credentials. Those must win over the token of the program.
         all.forEach(application::authenticate);
         if (settings.hasNameEnding(ServiceLogins.SUFFIX)) {
             application.callFilter(new ServiceLogins(settings, Ticker.system()));

@@ -163,9 +163,7 @@ final class Peers implements AutoCloseable {
         return now;
     }
 
-    /**
-     * Keeps nodes that vanished from the registry as suspects, unless it reports that they left.
-     */
+    /** Keeps nodes that vanished from the registry as suspects, unless it says that they left. */
     private void keepLost(Map<String, Peer> peers, View before, List<Service> versions) {
         var listed =
                 versions.stream()
