@@ -77,7 +77,7 @@ public final class Scalar<T> {
 
     /** Returns a scalar for the constants of an enum, by their exact names. */
     public static <E extends Enum<E>> Scalar<E> ofEnum(Class<E> type) {
-        return new Scalar<>(oneOf(names(type)), new Text.OfEnum<>(type, null));
+        return new Scalar<>(oneOf(names(type)), new Text.OfEnum<>(type));
     }
 
     /**

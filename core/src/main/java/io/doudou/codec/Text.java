@@ -38,6 +38,11 @@ sealed interface Text<T> {
     /** For an enum, by the names of its constants. */
     record OfEnum<E extends Enum<E>>(Class<E> type, @Nullable E unknown) implements Text<E> {
 
+        /** Public like every member of an interface, so earlier releases have it. */
+        public OfEnum(Class<E> type) {
+            this(type, null);
+        }
+
         @Override
         public E parse(String text) {
             try {
