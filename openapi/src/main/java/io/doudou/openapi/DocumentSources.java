@@ -228,7 +228,7 @@ public record DocumentSources(
             var endings =
                     side == Side.CALLER
                             ? List.of("Client", "Json", "Shapes")
-                            : List.of("Client", "Json", "Shapes", "Routes", "Impl", "Test");
+                            : List.of("Client", "Json", "Shapes", "Routes", "Impl");
             var name = scope.serviceName(word + "Service", endings);
             var within = scope.within();
             var taken = Names.scope();
