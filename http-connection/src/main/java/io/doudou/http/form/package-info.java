@@ -1,6 +1,6 @@
 /**
  * Request bodies other than JSON: multipart uploads, parsed as they arrive with texts in memory and
- * files on disk, urlencoded forms and XML. Also objects in query parameters.
+ * large files on disk, urlencoded forms and XML. Also objects in query parameters.
  *
  * <p>Sees {@code http.memory}, from whose budget the texts and small files are taken, and {@code
  * http.text}. Begin with {@link io.doudou.http.form.UploadForm}.

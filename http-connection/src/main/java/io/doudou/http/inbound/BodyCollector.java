@@ -20,8 +20,8 @@ public final class BodyCollector {
     private long taken;
 
     /**
-     * @param announced length that the client gave, or {@link RequestHead#UNKNOWN}; nothing beyond
-     *     the first part is reserved for bytes that may never come
+     * @param announced length that the client gave, or {@link RequestHead#UNKNOWN}; at most 64 KB
+     *     of it are allocated in advance, because the bytes may never come
      * @throws Fault 413 when the length that was given is above the limit, 503 when there is too
      *     little memory
      */

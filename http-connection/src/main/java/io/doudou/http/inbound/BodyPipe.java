@@ -40,7 +40,7 @@ public final class BodyPipe extends PieceInput implements Keeper {
     private long lineBytes;
 
     /**
-     * @param bytesMax length of the whole body
+     * @param bytesMax the limit for the length of the whole body
      * @param isLines whether the reader buffers whole lines, which then count against the budget
      * @param budget for queued bytes; fewer are queued when memory is short
      * @param resume makes the loop resume reading; called by the reader's thread

@@ -3,9 +3,9 @@ package io.doudou.http.inbound;
 import io.doudou.http.memory.MemoryBudget;
 
 /**
- * The share of the memory budget that one connection or body holds for unsent or incomplete data.
- * The first {@link MemoryBudget#SMALL_BYTES} are free, because they were reserved when the
- * connection opened. Not thread-safe.
+ * The share of the memory budget that one connection or body holds for unsent or incomplete data. A
+ * total of at most {@link MemoryBudget#SMALL_BYTES} is not counted, because that much was reserved
+ * when the connection opened. Not thread-safe.
  */
 public final class HeldBytes {
 
@@ -29,7 +29,7 @@ public final class HeldBytes {
     /**
      * Adjusts the reservation to the bytes actually held.
      *
-     * @return whether there is memory to hold as much again
+     * @return false if it grew without spare memory; the bytes are counted nevertheless
      */
     public boolean settle(long bytes) {
         var more = large(bytes) - taken;

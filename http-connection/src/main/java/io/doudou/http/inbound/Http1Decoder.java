@@ -19,8 +19,8 @@ public final class Http1Decoder {
      *
      * When a proxy and a server read the same bytes differently, requests can be smuggled: what the
      * proxy takes for the body of one request, the server takes for the next request, which no
-     * proxy has checked. So everything that the RFC lets a lenient reader repair is refused here:
-     * lines without CR, folded headers, blanks before the colon, repeated or signed lengths, a
+     * proxy has checked. So these are refused, even where the RFC lets a reader repair them: lines
+     * without CR, folded headers, blanks before the colon, repeated or signed lengths, a
      * Content-Length beside a Transfer-Encoding, and encodings other than chunked alone. After a
      * refusal nothing that follows on the connection can be trusted, so the connection reads no
      * further (RFC 9112, 6.3).

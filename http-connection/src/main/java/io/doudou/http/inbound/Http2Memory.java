@@ -9,7 +9,7 @@ import io.netty.handler.codec.http2.Http2Headers;
  */
 public final class Http2Memory {
 
-    /** Responses are sent in smaller chunks, but a protocol message is a single chunk. */
+    /** Unsent bytes above this count. Bodies go in smaller chunks, but protocol messages do not. */
     private static final int PIECE_BYTES_MAX = 128 << 10;
 
     private final MemoryBudget budget;

@@ -34,7 +34,7 @@ public record HttpLimits(
         long bodyBytesMax,
         long uploadBytesMax) {
 
-    /** The shortest timeout; connections must be checked several times within it. */
+    /** The shortest timeout other than that of uploads; sets how often connections are checked. */
     public Duration shortest() {
         var nanos =
                 Math.min(Math.min(firstByteNanos, headerNanos), Math.min(readNanos, writeNanos));

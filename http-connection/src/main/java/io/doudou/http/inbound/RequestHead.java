@@ -7,7 +7,7 @@ import io.doudou.protocol.Head;
  * The request line and headers as received, before a protocol or route is selected.
  *
  * @param method as received, a token
- * @param target path and query, not decoded; {@code *} for the server as a whole
+ * @param target path and query or a whole URL, not decoded; {@code *} for the server as a whole
  * @param headers as received
  * @param bodyBytes length of the body, {@link #UNKNOWN} if it is not announced
  * @param isHttp10 whether the client speaks HTTP/1.0

@@ -8,8 +8,8 @@ public interface HandlerEnd {
     void run();
 
     /**
-     * Whether to notify the loop when the thread ends. If not, {@link RunningHandler#end} is called
-     * soon, which saves waking the loop. Called on the handler's thread.
+     * Whether to notify the loop when the thread ends. False saves waking the loop, whose code must
+     * then call {@link RunningHandler#end} soon. Called on the handler's thread.
      */
     default boolean isUrgent() {
         return true;

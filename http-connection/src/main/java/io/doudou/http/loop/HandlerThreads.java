@@ -21,12 +21,11 @@ public final class HandlerThreads {
     /*
      * Two modes
      *
-     * An event loop reads a request, and the response has to be written by that same loop.
+     * An event loop reads a request, and writes the response unless the handler can do so itself.
      *
-     * VIRTUAL, the default: the JDK's scheduler runs the handler in between. The loop never runs
-     * user code, so connections are accepted, timeouts fire and health checks are answered whatever
-     * a handler does. SchedulerWatch ensures that CPU-bound handlers do not stop the others. Only
-     * public methods of the JDK are used.
+     * VIRTUAL, the default: the JDK's scheduler runs the handler. The loop never runs user code, so
+     * connections are accepted and timeouts fire whatever a handler does. SchedulerWatch ensures
+     * that CPU-bound handlers do not stop the others. Only public methods of the JDK are used.
      *
      * LOOP: the loop itself is the scheduler of the virtual thread. It starts the thread and is
      * inside it at once, by an ordinary method call. A handler that does not wait is done when that

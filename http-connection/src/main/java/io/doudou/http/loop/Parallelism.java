@@ -9,7 +9,7 @@ final class Parallelism {
     /** The factor by which the number grows while threads wait. */
     private static final int GROWTH = 4;
 
-    /** At least this many platform threads may be used, and four for each core. */
+    /** The most platform threads, unless four times the normal number is more. */
     private static final int MAX_AT_LEAST = 256;
 
     /** Checks without a delayed thread before the number falls: from a second to a minute. */

@@ -14,15 +14,15 @@ public final class RoutePace {
      * One long run proves nothing: the first request loads classes, a garbage collection may stop
      * the process, a busy machine takes the core away. So it is the share of long runs that counts.
      * A run that holds the loop for more than 20 ms adds its time to the debt of its route; each
-     * quick run pays back 0.2 ms. So the debt grows only while more than one in a hundred runs is
-     * long, whatever the traffic. At one second of debt the route leaves the loops: the JDK's pool
-     * runs its handlers, where only its own requests wait for them.
+     * quick run pays back 0.2 ms. So a hundred quick runs pay for one of 20 ms, whatever the
+     * traffic. At one second of debt the route leaves the loops: the JDK's pool runs its handlers,
+     * where only its own requests wait for them.
      *
      * The clock cannot tell a handler that computes from a machine that stands still, so a verdict
      * may be wrong, and is limited in time: ten seconds at first, then twice as long as the last
      * time, up to an hour. A route that returns still has most of its debt. So one that always
-     * computes costs the others some milliseconds now and then, and one that was judged wrongly is
-     * back soon.
+     * computes costs the others a quarter of a second now and then, and one that was judged wrongly
+     * is back soon.
      *
      * The counters are plain fields that all loops write. A lost update moves a verdict by a few
      * requests, which does not matter, while exact counters would cost every request.

@@ -2,9 +2,9 @@
  * The memory that clients can make a server hold: bodies that are incomplete, unsent responses,
  * connections and streams.
  *
- * <p>Every part of the server asks the {@link io.doudou.http.memory.MemoryBudget} before it keeps
- * something for longer than it takes to compute a response. Sees nothing of this module. Begin with
- * {@code MemoryBudget}.
+ * <p>The server asks the {@link io.doudou.http.memory.MemoryBudget} before it keeps something for
+ * longer than it takes to compute a response. Sees nothing of this module. Begin with {@code
+ * MemoryBudget}.
  */
 @NullMarked
 package io.doudou.http.memory;

@@ -17,13 +17,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * them. They are recognized by their request id, which they inherit.
  *
  * <p>An unreachable node is ejected at its first failure, for a pause that doubles with each
- * further one: it gets calls only when there is no other node. So the only node of a service is
- * found again as soon as it has restarted. These failures count towards opening the breaker, too.
+ * further one, up to five times: other nodes are preferred. The only node of a service still gets
+ * calls, and is found again when it restarts. These failures count towards opening the breaker.
  *
  * <p>When the breakers of all nodes are open, the fault is often elsewhere: this machine was busy,
  * or one kind of call fails everywhere. So calls are sent {@linkplain #enterAnyway anyway}. A
- * response to any of them closes the breaker. A node that does not respond keeps no more than
- * {@link #ANYWAY_MAX} calls waiting.
+ * response other than a 5xx closes the breaker. A node that does not respond keeps no more than
+ * {@link #ANYWAY_MAX} such calls waiting.
  *
  * <p>Only outcomes that say something about the node count. A call that found no free connection,
  * was interrupted, or was given up because of the registry is {@link #undecided}.
@@ -120,7 +120,7 @@ public final class Breaker {
         }
     }
 
-    /** Any response closes the breaker, also that to a call which began before it opened. */
+    /** A response below 500 closes the breaker, even if its call began before it opened. */
     private void answered() {
         if (state.get() != Closed.CLEAN) {
             state.set(Closed.CLEAN);

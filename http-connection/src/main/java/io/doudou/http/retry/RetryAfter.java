@@ -14,7 +14,7 @@ public final class RetryAfter {
 
     private RetryAfter() {}
 
-    /** The requested delay, relative to {@code now}; empty if the header is missing or invalid. */
+    /** The delay from {@code now}; empty if the header is missing, invalid or a past date. */
     public static Optional<Duration> of(HeaderList headers, Instant now) {
         return Optional.ofNullable(headers.get("Retry-After"))
                 .map(String::strip)

@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
  * which backoff. Thread-safe if its random generator is.
  *
  * @param retriesMax the most retries of one call
- * @param backoff the wait before the first retry, doubled for each further one
- * @param backoffMax the longest wait
+ * @param backoff the first wait, doubled for each retry; a retry at another node does not wait
+ * @param backoffMax the longest wait, unless the node asks for a longer one
  */
 public record RetryRules(
         int retriesMax, Duration backoff, Duration backoffMax, RandomGenerator random) {

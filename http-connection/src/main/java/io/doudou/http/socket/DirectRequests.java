@@ -103,7 +103,7 @@ final class DirectRequests {
     /**
      * On the loop: stops direct requests until {@link #allow}.
      *
-     * @return the exchange whose request was sent since then, if any
+     * @return the exchange whose request a caller has sent since the last {@link #allow}, if any
      */
     @Nullable Exchange takeOver() {
         return state.getAndSet(Unclaimed.BUSY) instanceof Sent sent ? sent.exchange() : null;

@@ -210,7 +210,7 @@ final class Exchange implements Liveness.Reading {
 
     /**
      * Whether the node was closing the connection and never read the request. It then sends 408
-     * without a body, whereas a handler's response has a request id.
+     * without a body and without a request id, which a handler's response would have.
      */
     private boolean isUnread(int responseStatus, HeaderList fields) {
         return responseStatus == REQUEST_TIMEOUT

@@ -11,7 +11,7 @@ import java.net.URI;
  *
  * @param secure whether to use TLS
  * @param root the root path of its routes, without a slash at the end; often empty
- * @param isHttp2 whether to use HTTP/2 without negotiation
+ * @param isHttp2 whether HTTP/2 is required; without TLS it is used from the first byte
  * @param proxy the proxy on the way to the node; null: none
  */
 public record NodeAddress(
@@ -29,7 +29,7 @@ public record NodeAddress(
     /**
      * Reads {@code http://host:port/root}, {@code https://host} or {@code host:port}.
      *
-     * @throws IllegalArgumentException when the text is neither, saying so
+     * @throws IllegalArgumentException when the text has none of these forms
      */
     public static NodeAddress parse(String text) {
         var uri = uri(text.contains("://") ? text : "http://" + text, text);
@@ -78,7 +78,7 @@ public record NodeAddress(
         return new NodeAddress(secure, host, port, "", isHttp2, proxy);
     }
 
-    /** The same node, used with HTTP/2 from the first byte. */
+    /** The same node, used only with HTTP/2. */
     public NodeAddress inHttp2() {
         return new NodeAddress(secure, host, port, root, true, proxy);
     }

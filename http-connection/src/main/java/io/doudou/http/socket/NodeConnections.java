@@ -68,7 +68,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
     }
 
     /**
-     * Makes one attempt. Returns when the response has begun; throws when none has.
+     * Makes one attempt. Returns once a response has come, even an incomplete one; else throws.
      *
      * @param shape how much of the body to wait for
      */

@@ -23,7 +23,7 @@ public record NodeResponse(String node, int status, HeaderList headers, Content 
         WHOLE,
         /** Passed on as it arrives. */
         STREAM,
-        /** Streamed for any duration; only the reader's deadline ends it. */
+        /** Streamed for any duration; its only time limit is the reader's deadline. */
         ITEMS
     }
 

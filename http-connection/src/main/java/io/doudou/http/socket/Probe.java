@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
  * has for this purpose (RFC 9110, 9.3.7), on separate connections until there is a response. Any
  * response counts, also an error or one to another call.
  *
- * <p>Only a node to which no connection can be opened is certainly gone. A silent one may be a
- * server that handles one request at a time.
+ * <p>A node counts as gone only when connecting keeps timing out or finds no route; a refusal
+ * counts as a response. A silent node may be a server that handles one request at a time.
  */
 final class Probe {
 

@@ -41,7 +41,7 @@ public record PageOrigins(List<String> names, boolean hasCredentials) {
 
     /**
      * Checks the origin of a request that had no CORS preflight. Returns its headers, without
-     * credentials if the origin may not send them. Clients other than browsers always pass.
+     * credentials if the origin may not send them. Requests without an origin always pass.
      *
      * @throws Fault 403 when pages of its origin may not call
      */

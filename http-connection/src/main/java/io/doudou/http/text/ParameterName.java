@@ -2,7 +2,7 @@ package io.doudou.http.text;
 
 /**
  * Matches parameter names in the notations of other languages: a list as {@code ids[]} (PHP,
- * jQuery, axios) or {@code ids[0]}, a record field as {@code page[size]}.
+ * jQuery, axios) or {@code ids[0]}, a record component as {@code page[size]}.
  */
 public final class ParameterName {
 
@@ -13,7 +13,7 @@ public final class ParameterName {
     /**
      * Whether a received name refers to the parameter.
      *
-     * @param name of the parameter; a part of a record has a dot, {@code page.size}
+     * @param name of the parameter; that of a record component has a dot, {@code page.size}
      */
     public static boolean isSame(String sent, String name) {
         return sent.equals(name) || (sent.endsWith("]") && isSameInBrackets(sent, name));

@@ -2,9 +2,9 @@
  * Parsers and validators for HTTP text: headers, percent-encoding, Accept lists, file names, form
  * parameters and address ranges.
  *
- * <p>Functions and small values, without state, threads or network buffers. Strict: for invalid
- * text they throw a {@link io.doudou.fault.Fault} that may be shown to the client. Sees nothing of
- * this module. Begin with {@link io.doudou.http.text.FieldText}.
+ * <p>Functions and small values, without state, threads or network buffers. A {@link
+ * io.doudou.fault.Fault} that they throw for invalid text may be shown to the client. Sees nothing
+ * of this module. Begin with {@link io.doudou.http.text.FieldText}.
  */
 @NullMarked
 package io.doudou.http.text;

@@ -6,8 +6,8 @@ import io.doudou.broker.MessageJson;
 import java.util.List;
 
 /**
- * The formats in which versions of go-micro register subscribers and send messages. Every
- * subscription is registered in all of them; a node found in several gets the first.
+ * The formats in which versions of go-micro register subscribers and send messages. A subscription
+ * is registered in all that fit its topic; senders use the earliest constant that a node has.
  */
 public enum Form {
     /** Version 1.18: one service name for all topics; two headers have the topic. */

@@ -73,7 +73,7 @@ public final class Subscribers implements AutoCloseable {
                                 Group::of, LinkedHashMap::new, Collectors.toUnmodifiableList()));
     }
 
-    /** The addresses of all subscribers of topics in recent use. */
+    /** The addresses of the nodes of all watched names, whatever topics they subscribe to. */
     public Set<String> addresses() {
         List<WatchedNodes> all;
         synchronized (this) {

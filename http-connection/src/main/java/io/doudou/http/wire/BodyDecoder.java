@@ -17,7 +17,7 @@ public final class BodyDecoder {
     /** The pseudo-length of a body that ends with the connection. */
     public static final long UNTIL_CLOSE = -2;
 
-    /** A chunk-size line holds at most 16 digits and extensions, which are rarely used. */
+    /** A chunk-size line holds at most 15 digits, and extensions, which are rarely used. */
     private static final int CHUNK_LINE_BYTES_MAX = 256;
 
     /** The result of a decoding step. */
