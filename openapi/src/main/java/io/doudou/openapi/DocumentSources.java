@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The Java sources generated from an OpenAPI document: an interface for each tag, and the records
- * that they use.
+ * The Java sources generated from an OpenAPI document: interfaces, which group the operations by
+ * their first tag or else by their path, and the types that they use.
  *
  * @param files the sources by file name, such as {@code PetService.java}
  * @param services the names of the interfaces
@@ -38,13 +38,13 @@ public record DocumentSources(
         List<String> omissions,
         String title) {
 
-    /** Options for response details that the default Java types lose. */
+    /** Options that change the Java types of a generated client. */
     public enum Detail {
         /**
          * Keeps all digits of decimals, time offsets, and the name, media type and size of files.
          */
         VALUES,
-        /** Returns the documented response headers, in a {@code Reply} around the result. */
+        /** Wraps a result with documented headers in a {@code Reply}, unless it is streamed. */
         HEADERS,
         /** Allows any member to be missing, even if the document requires it. */
         GAPS,

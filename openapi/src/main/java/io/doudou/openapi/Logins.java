@@ -48,8 +48,8 @@ final class Logins {
 
     /**
      * The {@code @RolesAllowed} of an operation that needs a login. The roles are those that {@code
-     * GDD_LOGIN_SCHEME_ROLES} grants, unless the operation accepts every scheme of the document or
-     * has an unsupported one.
+     * GDD_LOGIN_SCHEME_ROLES} grants for its schemes. Any login will do if the operation accepts
+     * every scheme of the document or has an unsupported one.
      */
     Annotation rolesAllowed(Node operation) {
         var roles = new TreeSet<String>();

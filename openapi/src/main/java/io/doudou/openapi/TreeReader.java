@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 final class TreeReader {
 
-    /** The maximum nesting depth; more is an attack or a mistake. */
+    /** The maximum nesting depth of JSON; more is an attack or a mistake. */
     private static final int DEPTH_MAX = 500;
 
     private static final int ALIASES_MAX = 10_000;
