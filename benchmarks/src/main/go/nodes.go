@@ -1,6 +1,6 @@
-// The members of a cluster on the library that everybody runs, in one process: what our members are
-// measured beside. It understands the commands of GossipNodes and answers each with one number:
-// seconds, which are infinite when not all knew in the end.
+// A cluster of HashiCorp memberlist members in one process, the baseline for Doudou's gossip. It
+// accepts the commands of GossipNodes and prints one number for each: the value asked for, or the
+// seconds until all members knew of the change, infinite if they did not within knownMax.
 package main
 
 import (
@@ -40,7 +40,7 @@ func (n *node) NotifyJoin(m *memberlist.Node)              { n.seen.Add(1) }
 func (n *node) NotifyLeave(m *memberlist.Node)             { n.seen.Add(-1) }
 func (n *node) NotifyUpdate(m *memberlist.Node)            {}
 
-// What applications were sent.
+// The number of application messages that all members have received.
 var received atomic.Int64
 
 type nodes struct {
@@ -73,7 +73,7 @@ func (ns *nodes) burst(count int) {
 	}
 }
 
-// Ends without a word.
+// Stops the newest member without telling the others.
 func (ns *nodes) crash() {
 	last := len(ns.all) - 1
 	check(ns.all[last].member.Shutdown())
@@ -137,7 +137,7 @@ func (ns *nodes) obey(command string, argument string) float64 {
 	return time.Since(begin).Seconds()
 }
 
-// As the language beside it reads it.
+// Formats a number for Java's Double.parseDouble.
 func text(value float64) string {
 	if math.IsInf(value, 1) {
 		return "Infinity"

@@ -15,7 +15,7 @@ import (
 	"go-micro.dev/v5/registry"
 )
 
-// What is asked for, as by the front's own callers.
+// The query that the Java callers send, too.
 var query = PageQuery{
 	Filter: "name like any of the usual ones, padded to a hundred bytes",
 	PageNo: 3,
@@ -76,8 +76,8 @@ func calls(s settings) error {
 	return nil
 }
 
-// steady calls at a rate, whatever becomes of the calls before, and prints how many there were and
-// how many of them failed.
+// steady calls at a fixed rate, regardless of earlier calls, and prints how many it made and how
+// many of them failed.
 func steady(s settings) error {
 	c := newClient()
 	var made, failed atomic.Int64

@@ -10,8 +10,8 @@ import (
 	"go-micro.dev/v5/registry"
 )
 
-// first makes first calls to the user service that mDNS finds, each with a client and a registry
-// that know nothing yet, and prints their median in microseconds.
+// first makes first calls to the user service that mDNS finds, each with a new client and
+// registry, and prints their median duration in microseconds.
 func first(s settings) error {
 	var times []float64
 	for range s.rounds {

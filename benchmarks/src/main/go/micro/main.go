@@ -1,5 +1,5 @@
-// What go-micro's programs cost: the same service, the same front and the same callers as ours, on
-// the library as it is today, at fixed addresses. The first argument says which part is played.
+// The go-micro counterparts of the service, gateway, callers and broker that the Java benchmarks
+// measure. The first argument selects one.
 package main
 
 import (

@@ -38,7 +38,7 @@ func topics(s settings) error {
 		return err
 	}
 	message := &broker.Message{Header: map[string]string{}, Body: make([]byte, 100)}
-	// The other way round, messages that were kept back would be taken for the one that is awaited.
+	// Latency first: late messages of a throughput run would be mistaken for the awaited one.
 	micros := median(publisher, message, arrived)
 	perSecond(publisher, message, arrived, s.messages)
 	speed, lost := perSecond(publisher, message, arrived, s.messages)

@@ -34,7 +34,7 @@ type Id struct {
 	Id int64 `json:"id"`
 }
 
-// UserService makes users out of nothing, so that only the framework is measured.
+// UserService returns synthetic users, so that only the framework is measured.
 type UserService struct{}
 
 func user(id int64) User {
@@ -55,7 +55,7 @@ func (s *UserService) GetUser(ctx context.Context, in *Id, out *User) error {
 	return nil
 }
 
-// users answers calls until it is asked to end. Nobody looks it up, unless mDNS announces it.
+// users serves calls until SIGTERM or SIGINT. With --mdns, it announces itself by mDNS.
 func users(s settings) error {
 	from := registry.NewMemoryRegistry()
 	if s.mdns {

@@ -30,7 +30,7 @@ record HibernateWay(SessionFactory sessions) implements Way {
                         .buildSessionFactory());
     }
 
-    /** The entity; public fields cost Hibernate nothing more. */
+    /** The entity. Its fields are public, which adds no cost in Hibernate. */
     @Entity(name = "Item")
     @Table(name = "item")
     public static class Row {

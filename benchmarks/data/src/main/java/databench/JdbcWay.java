@@ -53,7 +53,7 @@ record JdbcWay(DataSource pool) implements Way {
         }
     }
 
-    /** The caller wants the items with their generated keys, as the DAO has them. */
+    /** Collects the items with their generated keys, because the DAO returns them too. */
     private static void insertAll(Connection connection, List<Item> items, List<Item> stored)
             throws SQLException {
         try (var statement = connection.prepareStatement(INSERT, new String[] {"id"})) {

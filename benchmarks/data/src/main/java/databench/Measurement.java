@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 
 /**
- * The median cost of one operation for the calling thread.
+ * The calling thread's cost of one round of calls, or the median of several rounds.
  *
  * @param cpu CPU time in nanoseconds
  * @param time wall-clock time in nanoseconds

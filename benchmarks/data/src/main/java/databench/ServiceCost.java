@@ -59,7 +59,7 @@ record ServiceCost(ItemDao items, JdbcWay jdbc, long firstId) {
         return Application.onFreePort(Settings.none()).serve(ItemServiceRoutes.of(service)).start();
     }
 
-    /** Every request is for another row. */
+    /** A script for {@code wrk} whose requests cycle through 1,000 rows. */
     private String script() {
         return """
         local i = 0

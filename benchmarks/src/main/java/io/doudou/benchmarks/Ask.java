@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  */
 record Ask(String method, String path, String body) {
 
-    /** A hundred bytes that ask for ten users. */
+    /** Asks for ten users, with a body of about a hundred bytes. */
     static Ask postPage() {
         return new Ask(
                 "POST",

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The plain Kafka client, as a baseline. Its topic has as many partitions as the broker plugin's,
- * which also sends all messages of one publisher to the same partition.
+ * The plain Kafka client, as a baseline. Its topic has as many partitions as the broker plugin's.
+ * It sends all messages to one of them, as the plugin does with a publisher's messages without a
+ * key.
  */
 final class BareKafka implements BrokerSpeed.Client {
 

@@ -18,7 +18,7 @@ final class BareMqtt implements BrokerSpeed.Client {
     private static final String TOPIC = "bare";
     private static final int AT_LEAST_ONCE = 1;
 
-    /** Half of what a server admits, because the library counts some messages for longer. */
+    /** Messages in flight: half of the server's limit, for the reason given at {@link #send}. */
     private static final int PUBLISHING_MAX = 10;
 
     private final MqttAsyncClient publisher;
@@ -30,7 +30,7 @@ final class BareMqtt implements BrokerSpeed.Client {
         subscriber = connected(address, "subscriber");
         var topics = new MqttSubscription[] {new MqttSubscription(TOPIC, AT_LEAST_ONCE)};
         IMqttMessageListener listener = (_, _) -> arrived.run();
-        // Without a number the library does not find the listener.
+        // Without a subscription identifier the library does not find the listener.
         var numbered = new MqttProperties();
         numbered.setSubscriptionIdentifiers(List.of(1));
         subscriber.subscribe(topics, null, null, listener, numbered).waitForCompletion();
@@ -52,7 +52,7 @@ final class BareMqtt implements BrokerSpeed.Client {
         }
     }
 
-    /** The library counts a message as sent for a moment after its acknowledgement. */
+    /** The library still counts a message as in flight for a moment after its acknowledgement. */
     private IMqttToken send(byte[] body) throws MqttException {
         while (true) {
             try {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures throughput and latency from publishers to one subscriber, for a broker or a plain client
- * library. Can be run repeatedly; the first run is the warm-up.
+ * library. It has no warm-up of its own, but can be run repeatedly.
  */
 final class BrokerSpeed implements AutoCloseable {
 

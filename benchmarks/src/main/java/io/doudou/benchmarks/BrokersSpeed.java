@@ -19,7 +19,7 @@ import java.util.Map;
  */
 final class BrokersSpeed {
 
-    /** Concurrent publishers in one program; each waits until its message is stored. */
+    /** Concurrent publishers in one program; each waits until its {@code publish} returns. */
     private static final int PUBLISHERS = 32;
 
     private static final int ROUNDS = 9;
@@ -80,7 +80,7 @@ final class BrokersSpeed {
 
     private void measure(Contest contest) throws IOException, InterruptedException {
         try (var systems = Systems.start(report, contest.systems())) {
-            // The last entry is that of the server, or gossip for a broker that needs none.
+            // The last meeting is that of the server, or gossip for a broker that needs none.
             if (systems.servers().size() == contest.systems().size()) {
                 compare(contest, systems.meetings().getLast());
             }

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 
-/** A process that keeps every core busy for as long as this one lives, or until it is closed. */
+/** A child process that keeps every core busy until it is closed or its parent ends. */
 final class BusyCores implements AutoCloseable {
 
     private final Process process;

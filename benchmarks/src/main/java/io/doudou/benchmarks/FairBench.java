@@ -31,7 +31,7 @@ final class FairBench {
                     forwarded("forwarded", 20, Duration.ofMillis(100)),
                     new Kind("health/live", Ask.get("/health/live"), 5, Duration.ZERO, true));
 
-    /** Sent in the second before the handlers begin to compute; due two to three seconds later. */
+    /** Sent in the second before the handlers begin to compute, so still waiting when they do. */
     private static final Kind WAITING =
             forwarded("waiting since before", 50, Duration.ofSeconds(3));
 

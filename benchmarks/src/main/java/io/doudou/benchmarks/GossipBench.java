@@ -80,7 +80,7 @@ final class GossipBench {
         return seconds;
     }
 
-    /** While the members settle the processor is free to count packets. */
+    /** Measures idle members. The packet floods run first, while those members settle. */
     private void rest(List<Side> sides) throws IOException, InterruptedException {
         var settled = System.nanoTime() + plan.warm().toNanos();
         packets();

@@ -3,11 +3,11 @@ package io.doudou.benchmarks;
 import java.time.Duration;
 
 /**
- * The timing of the gossip benchmark: two and a half minutes, or eight.
+ * The timing of the gossip benchmark: about 2.5 minutes with {@code --quick}, otherwise eight.
  *
- * <p>A member does a full sync once a minute with memberlist's settings, and every two minutes with
- * Doudou's; the first comes after a random part of the period. Both idle windows are chosen so that
- * they contain exactly each member's share of syncs.
+ * <p>Each of the 50 members does a full sync once a minute with memberlist's settings, and every
+ * two minutes with Doudou's; the first comes after a random part of the period. In both plans,
+ * {@code rest} is placed so that it contains the average number of syncs.
  *
  * @param bursts how often all members start in a row, after one uncounted warm-up
  * @param warm how long members settle before their idle cost is measured

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class HeavyRoutes {
 
-    /** Computes all the time. */
+    /** Computes for {@code millis}. */
     static final String COMPUTED = "/computed";
 
     /** Waits without computing. */
@@ -31,7 +31,7 @@ final class HeavyRoutes {
     /** Waits for the response of {@link #DELAYED} of another node. */
     static final String FORWARDED = "/forwarded";
 
-    /** Fails after that time. */
+    /** Fails after {@code millis}. */
     static final String FAILED = "/failed";
 
     /** Returns eight megabytes. */

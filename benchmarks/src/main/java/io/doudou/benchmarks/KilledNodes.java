@@ -95,7 +95,7 @@ final class KilledNodes {
         }
     }
 
-    /** A suspect node is chosen only if there is no other. */
+    /** A suspect node counts as not chosen, because clients prefer any other node. */
     private static boolean isChosen(Service service) {
         return service.nodes().stream()
                 .anyMatch(node -> !"suspect".equals(node.metadata().get("status")));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The go-micro program that Doudou is compared with; needs Go, and is built on first use. */
+/** The go-micro program that Doudou is compared with; call {@link #build} first. Needs Go. */
 final class MicroProgram {
 
     private static final Path SOURCE = Path.of("benchmarks/src/main/go/micro");
@@ -43,7 +43,7 @@ final class MicroProgram {
     static double[] numbers(String... arguments) {
         var command = Stream.concat(Stream.of(PROGRAM.toString()), Stream.of(arguments)).toList();
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        // No connection here is secure, and it would warn of that.
+        // Silences go-micro's warning about insecure TLS; no connection here uses TLS.
         builder.environment().put("MICRO_TLS_SECURE", "true");
         var words = Programs.output(builder).strip().split(" ");
         return Arrays.stream(words).mapToDouble(Double::parseDouble).toArray();

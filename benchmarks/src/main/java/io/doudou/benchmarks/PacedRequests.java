@@ -116,7 +116,7 @@ final class PacedRequests implements AutoCloseable {
     /**
      * The results of the requests.
      *
-     * @param lateNanos the delay of each response, sorted
+     * @param lateNanos each response's latency minus {@link Kind#delay}, sorted
      * @param unanswered the reason for each request without a 2xx response
      * @param sentLateNanos the longest delay between a request being due and this process sending
      *     it; it is included in {@code lateNanos}, but not caused by the server

@@ -24,13 +24,12 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A member that floods another with packets, as fast as the target accepts them. Packets are built
- * in advance and responses are counted without being decoded, so that the sender uses less CPU than
- * the target.
+ * A member that floods another with packets. Packets are built in advance and responses are counted
+ * without being decoded, so that the sender uses less CPU than the target.
  */
 final class PacketFlood implements AutoCloseable {
 
-    /** Packets in flight: enough to keep the target busy, and fewer than its socket buffers. */
+    /** Pings in flight: enough to keep the target busy, and few enough for its socket buffer. */
     private static final int WINDOW = 128;
 
     /** A packet without a response for so long counts as lost. */

@@ -86,7 +86,7 @@ final class RegistrySpeed {
         report.key("registry." + name + ".lookup.us", further);
     }
 
-    /** The sorted durations of the registrations; the last node stays registered. */
+    /** The sorted durations of the registrations; the node stays registered afterwards. */
     private long[] registrations(Registry registry) {
         var nanos = new long[plan.registrations()];
         for (int i = 0; i < nanos.length; i++) {
@@ -99,7 +99,7 @@ final class RegistrySpeed {
         return nanos;
     }
 
-    /** The time until a new client finds the node that was registered last. */
+    /** Microseconds until a registry that has not looked up the service yet finds its node. */
     private static double firstLookUp(Registry registry) {
         long begin = System.nanoTime();
         while (registry.lookup(USERS).isEmpty()) {

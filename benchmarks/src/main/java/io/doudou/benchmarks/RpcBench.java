@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Measures the cost of remote procedure calls, streams, node selection and messaging, compared with
- * go-micro in the same run.
+ * Measures the cost of remote procedure calls, streams, node selection and messaging. Calls and the
+ * HTTP broker are compared with go-micro in the same run.
  *
  * <p>Each server is a separate local process; those that use multicast DNS run in their own network
  * namespace. Prints progress, one line per measurement, and each result as {@code key=value}.

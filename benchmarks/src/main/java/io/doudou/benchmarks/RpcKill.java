@@ -17,7 +17,7 @@ final class RpcKill {
 
     private RpcKill() {}
 
-    /** Calls for the given time; the nodes are killed after a quarter of it. */
+    /** Calls for the given time; one node of each pair is killed after a quarter of it. */
     static void measure(Duration time, Report report) throws IOException {
         report.tell("two nodes for " + time.toSeconds() + " s, of which one is killed");
         try (var kept = ours();

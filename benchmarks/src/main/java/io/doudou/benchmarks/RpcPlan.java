@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The timing of the RPC benchmark: four minutes, or ten.
+ * The timing of the RPC benchmark: about four minutes with {@code --quick}, otherwise ten.
  *
- * @param warm load on each gateway before anything is counted
+ * @param warm the length of one turn of a gateway's warm-up
  * @param slice load between two readings
  * @param slices readings per gateway, and turns of each caller; odd, so that the median is one of
  *     them

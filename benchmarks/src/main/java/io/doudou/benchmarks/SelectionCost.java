@@ -20,7 +20,7 @@ final class SelectionCost {
     private static final int NODES = 1000;
     private static final int PICKS = 300_000;
 
-    /** Odd, so that the median is one of them; the first are the warm-up. */
+    /** The first three are the warm-up; the result is the median of the others. */
     private static final int ROUNDS = 7;
 
     private static final long SEED = 1;

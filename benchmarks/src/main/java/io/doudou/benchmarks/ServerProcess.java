@@ -79,7 +79,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts any program that takes {@code --port}, and waits until it responds.
+     * Starts any program that reads {@code --port} or {@code PORT}, and waits until it responds.
      *
      * @param name names its log file
      */

@@ -27,7 +27,7 @@ final class Soak {
 
     private static final int NODES = 3;
 
-    /** References that keep the levels: the JDK discards loggers that have none. */
+    /** Strong references, because the JDK discards unreferenced loggers and their levels. */
     private static final List<Logger> LOGS_OF_SYSTEMS =
             Stream.of("io.doudou.redis", "io.doudou.consul", "io.doudou.nats", "io.nats")
                     .map(Logger::getLogger)

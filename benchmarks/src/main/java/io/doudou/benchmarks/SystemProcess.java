@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class SystemProcess implements AutoCloseable {
 
-    /** Where {@code dev/tools} installs the programs that Debian lacks. */
+    /** Where {@code dev/tools} installs the Go programs that it builds. */
     private static final Path BUILT =
             Path.of(System.getProperty("user.home"), ".cache", "doudou", "go", "bin");
 

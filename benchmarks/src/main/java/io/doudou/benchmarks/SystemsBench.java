@@ -7,7 +7,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Measures the cost of registries and brokers, and how soon clients notice that a node is gone.
+ * Measures registries, brokers, gosd, protobuf, gRPC, WebSocket, and how soon a kill is noticed.
  *
  * <p>Starts a server of each installed system. Prints progress to standard error, one line per
  * measurement, then each result as {@code key=value}. {@code --only PART} runs one part, and {@code

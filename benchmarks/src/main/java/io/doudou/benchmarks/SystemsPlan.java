@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The timing of the systems benchmark: two minutes, or five.
+ * The sizes and timing of the systems benchmark, with or without {@code --quick}.
  *
  * @param argument the argument that selects this plan
  * @param only the part to measure, optionally with a subset after a dot; empty for all
  * @param registrations the number of timed registrations per registry
  * @param lookUps how long a client's choice of a node is timed, per registry
- * @param messages the number of messages for a broker's throughput
+ * @param messages the number of messages for the throughput of a broker or WebSocket
  * @param singles the number of messages that are sent one at a time
  * @param refreshes the number of reloads of gosd's list
  * @param calls the duration of one round of gRPC calls

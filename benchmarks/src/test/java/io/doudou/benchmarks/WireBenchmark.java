@@ -95,7 +95,7 @@ public class WireBenchmark {
         return open(plain, alivesPacket);
     }
 
-    /** About 1,900 bytes, compressed. */
+    /** Compresses the eight members, about 1,900 bytes, into one datagram. */
     @Benchmark
     public byte[] alivesCompressedOut() {
         return compressing.seal(alives, Checksum.ADDED);

@@ -8,9 +8,9 @@ final class Parameters {
     private Parameters() {}
 
     /**
-     * Returns the number that a required parameter has.
+     * Returns the value of a required parameter as a number.
      *
-     * @throws BadRequest when the parameter is missing or no number
+     * @throws BadRequest when the parameter is missing or not a whole number
      */
     static long number(RoutingContext context, String name) {
         var values = context.queryParam(name);
