@@ -54,7 +54,7 @@ public final class Channels implements Chat {
 
     // endregion
 
-    /** Adds the member within {@code compute}, or the last one to leave could remove the set. */
+    /** Adds within {@code compute}, or the last person to leave could remove the set meanwhile. */
     BlockingQueue<Event> enter(int channel) {
         var heard = new ArrayBlockingQueue<Event>(UNREAD_MAX);
         channels.compute(

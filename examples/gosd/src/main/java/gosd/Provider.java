@@ -8,7 +8,7 @@ import io.doudou.time.Ticker;
 import java.util.SplittableRandom;
 
 /**
- * Registers in gosd's list, and responds to pings with its name. Start two of them, with Redis
+ * Registers in gosd's list, and responds to pings with its id. Start two of them, with Redis
  * running on this machine:
  *
  * <pre>{@code

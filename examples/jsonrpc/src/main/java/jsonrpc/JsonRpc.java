@@ -78,7 +78,7 @@ final class JsonRpc implements Protocol.Server {
 
     // endregion
 
-    /** The argument: the object of named parameters, or the only element of a list. */
+    /** The argument: the object of named parameters, or the first element of a list. */
     private static byte[] argument(byte @Nullable [] params) {
         if (params == null) {
             return NOTHING;

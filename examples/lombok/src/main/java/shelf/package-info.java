@@ -1,8 +1,8 @@
 /**
- * A service whose stored records are written by Lombok and turned into responses by MapStruct.
+ * A service whose stored class is completed by Lombok and mapped to the response by MapStruct.
  *
- * <p>All three annotation processors run in one compilation; the {@code pom.xml} names Lombok and
- * MapStruct as their manuals say. Begin with {@link shelf.Shelf}.
+ * <p>Their annotation processors and Doudou's run in one compilation; the {@code pom.xml} names
+ * Lombok and MapStruct as their manuals say. Begin with {@link shelf.Shelf}.
  */
 @NullMarked
 package shelf;

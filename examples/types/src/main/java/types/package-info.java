@@ -1,6 +1,6 @@
 /**
- * Every type, parameter location, verb and constraint that a service interface may use, in four
- * services that echo their input.
+ * The value types, parameter locations, verbs and constraints that a service interface may use, in
+ * four services that echo their input.
  *
  * <p>{@link types.ScalarService} has scalar values with each verb; {@link types.ShapeService} the
  * values that exist only in JSON; {@link types.PlaceService} the parameter locations; {@link

@@ -8,7 +8,7 @@ import micro.greeter.Greeter.HelloResponse;
 import java.util.Arrays;
 
 /**
- * One program that is the service, and with {@code --client} in front the client.
+ * Runs the service, or its client if the first argument is {@code --client}.
  *
  * <pre>{@code
  * java -jar target/example-micro-0.1.0-SNAPSHOT.jar --registry mdns

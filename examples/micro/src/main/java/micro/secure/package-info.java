@@ -1,6 +1,6 @@
 /**
  * TLS, for which a program needs no code: this is {@link micro.greeter.Main} with the settings in
- * {@code .env.secure}, where it also says how to make a certificate. The service shows its
+ * {@code .env.secure}, which also says how to make a certificate. The service shows its
  * certificate, the client checks it and the name in it.
  *
  * <pre>{@code

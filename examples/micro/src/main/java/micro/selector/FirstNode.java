@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Uses a custom selector: a method that receives the nodes, and the ids of those that have already
- * failed for this call. This one always picks the first.
+ * Uses a custom selector: a method that receives the nodes, and the ids of those that have failed
+ * for this call or are unhealthy. This one always picks the first.
  *
  * <pre>{@code
  * java -cp target/example-micro-0.1.0-SNAPSHOT.jar micro.selector.FirstNode --registry mdns
