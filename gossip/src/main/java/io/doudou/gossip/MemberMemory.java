@@ -81,7 +81,7 @@ final class MemberMemory {
         try {
             var draft = file.resolveSibling(file.getFileName() + ".new");
             Files.write(draft, lines);
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             log.warn("cannot save the member addresses to " + file + " (GDD_MEM_MEMORY): " + e);
         }
