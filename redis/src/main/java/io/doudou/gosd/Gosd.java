@@ -147,7 +147,7 @@ public final class Gosd implements AutoCloseable {
             get();
             next = nextRoute(baseName);
             if (next.isEmpty()) {
-                awaitChange(Math.min(end - ticker.nanos(), LOOK.toNanos()));
+                awaitChange(Math.clamp(end - ticker.nanos(), 0, LOOK.toNanos()));
                 next = nextRoute(baseName);
             }
         }

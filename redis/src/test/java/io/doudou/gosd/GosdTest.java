@@ -102,6 +102,9 @@ class GosdTest {
         here.start("consumer", "http://localhost:fake", empty);
         assertThat(here.iterateServiceRoute("never", Duration.ofMillis(300))).isEmpty();
         assertThat(empty.reads).isGreaterThanOrEqualTo(3);
+        assertThat(here.iterateServiceRoute("never", Duration.ofMillis(10)))
+                .as("when reading the list takes longer than the limit")
+                .isEmpty();
     }
 
     @Test
