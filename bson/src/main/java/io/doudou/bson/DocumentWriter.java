@@ -170,11 +170,16 @@ final class DocumentWriter {
     }
 
     private void constant(FieldShape field, String name) {
-        if (isForGo) {
-            out.writeInt32(field.enumeration().number(name));
-        } else {
+        if (!isForGo) {
             out.writeString(name);
+            return;
         }
+        int number = field.enumeration().number(name);
+        if (number < 0) {
+            throw new IllegalArgumentException(
+                    name + " is none of " + field.enumeration().constants());
+        }
+        out.writeInt32(number);
     }
 
     /** Reads an integer, also in quotation marks, as browsers need for 64 bits. */

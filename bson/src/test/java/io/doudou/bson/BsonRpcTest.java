@@ -170,11 +170,22 @@ class BsonRpcTest {
                 .isEqualTo(new Fault(404, "http.404", "boom").with("id", "greeter"));
     }
 
+    @Test
+    void anUnknownEnumConstantIsNotSent() {
+        var address = service.address().replace("http:", "mucp:");
+        assertThatThrownBy(() -> hello(address, "John", "SHRILL"))
+                .hasStackTraceContaining("SHRILL is none of [LOUD, LOW]");
+    }
+
     private static Map<String, String> hello(String address, String name) {
+        return hello(address, name, "LOW");
+    }
+
+    private static Map<String, String> hello(String address, String name, String tone) {
         var call =
                 Call.of("Hello", "POST", "/hello")
                         .procedure("Greeter.Hello", Passing.BODY, () -> SHAPES)
-                        .body("request", TEXTS, Map.of("name", name, "tone", "LOW"));
+                        .body("request", TEXTS, Map.of("name", name, "tone", tone));
         var settings = settings(Map.of("GREETER", address, "GDD_RPC_CODEC", "bsonrpc"));
         try (var caller = Application.with(settings)) {
             return caller.client("greeter").json(call, TEXTS);
