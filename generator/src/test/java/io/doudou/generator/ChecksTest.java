@@ -186,6 +186,20 @@ class ChecksTest {
                 .contains(".translated()");
     }
 
+    @Test
+    void aFloatIsCheckedAsTheCallerWroteIt(@TempDir Path folder) throws Exception {
+        var small =
+                small(
+                        folder,
+                        """
+                        @Get("/a") String a(@DecimalMax("0.3") @Digits(integer = 1, fraction = 1)
+                                @MultipleOf("0.1") float share);
+                        """);
+        assertThat(get(small, "share=0.3")).isEqualTo(200);
+        assertThatThrownBy(() -> get(small, "share=0.4")).hasMessageContaining("0.3");
+        assertThatThrownBy(() -> get(small, "share=0.25")).isInstanceOf(Fault.class);
+    }
+
     /** Compiles a service with these members, whose methods all return a text. */
     private static Routes small(Path folder, String members, String... options) throws Exception {
         var source =

@@ -67,10 +67,16 @@ final class Limits {
 
     private CodeBlock compare(CodeBlock value, Type type, String operator, BigDecimal bound) {
         return switch (kind(type)) {
-            case FLOAT, DOUBLE -> CodeBlock.of("$L $L $L", value, operator, bound.doubleValue());
+            case FLOAT -> CodeBlock.of("$L $L $L", value, operator, nearestFloat(bound));
+            case DOUBLE -> CodeBlock.of("$L $L $L", value, operator, bound.doubleValue());
             case DECIMAL, BIG_INTEGER -> compareLarge(value, kind(type), operator, bound);
             default -> compareWhole(value, operator, bound);
         };
+    }
+
+    /** The bound is rounded as the value was: 0.1f is greater than the double 0.1. */
+    private static double nearestFloat(BigDecimal bound) {
+        return Float.isFinite(bound.floatValue()) ? bound.floatValue() : bound.doubleValue();
     }
 
     /** Fractions are rounded to the nearest whole number that the condition lets pass. */
@@ -98,10 +104,7 @@ final class Limits {
         if (kind == ScalarKind.BIG_INTEGER && isWhole(bound)) {
             return CodeBlock.of("$L.compareTo($L) $L 0", value, bigInteger(bound), operator);
         }
-        var decimal =
-                kind == ScalarKind.DECIMAL
-                        ? value
-                        : CodeBlock.of("new $T($L)", BigDecimal.class, value);
+        var decimal = asDecimal(kind, value);
         return CodeBlock.of("$L.compareTo($L) $L 0", decimal, decimal(bound), operator);
     }
 
@@ -199,10 +202,6 @@ final class Limits {
                     compare(value, type, ">", bound.negate()),
                     compare(value, type, "<", bound));
         }
-        var decimal =
-                kind == ScalarKind.DECIMAL
-                        ? value
-                        : CodeBlock.of("$T.valueOf($L)", BigDecimal.class, value);
         // The precision of zero is 1, although it needs no digit.
         var whole =
                 digits.integer() == 0
@@ -210,7 +209,7 @@ final class Limits {
                         : "$1L.precision() - $1L.scale() <= $2L";
         return CodeBlock.of(
                 whole + " && $1L.stripTrailingZeros().scale() <= $3L",
-                decimal,
+                asDecimal(kind, value),
                 digits.integer(),
                 digits.fraction());
     }
@@ -220,13 +219,18 @@ final class Limits {
         if (isWhole(kind) && isWhole(number) && number.compareTo(LONG_MAX) <= 0) {
             return CodeBlock.of("$L % $L == 0", value, literal(number.longValueExact()));
         }
-        var decimal =
-                switch (kind) {
-                    case DECIMAL -> value;
-                    case BIG_INTEGER -> CodeBlock.of("new $T($L)", BigDecimal.class, value);
-                    default -> CodeBlock.of("$T.valueOf($L)", BigDecimal.class, value);
-                };
+        var decimal = asDecimal(kind, value);
         return CodeBlock.of("$L.remainder($L).signum() == 0", decimal, decimal(number));
+    }
+
+    private static CodeBlock asDecimal(ScalarKind kind, CodeBlock value) {
+        return switch (kind) {
+            case DECIMAL -> value;
+            case BIG_INTEGER -> CodeBlock.of("new $T($L)", BigDecimal.class, value);
+            // Widening would turn 0.1f into 0.10000000149.
+            case FLOAT -> CodeBlock.of("new $T($T.toString($L))", BigDecimal.class, Float.class, value);
+            default -> CodeBlock.of("$T.valueOf($L)", BigDecimal.class, value);
+        };
     }
 
     private static boolean isWhole(ScalarKind kind) {
