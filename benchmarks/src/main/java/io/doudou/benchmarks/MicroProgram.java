@@ -12,7 +12,7 @@ final class MicroProgram {
     private static final Path SOURCE = Path.of("benchmarks/src/main/go/micro");
     private static final Path PROGRAM = Path.of("benchmarks/target/go/micro").toAbsolutePath();
 
-    /** Go-micro's servers respond to any request. */
+    /** The readiness probe: go-micro's servers respond to any request. */
     private static final Ask ANYTHING = Ask.get("/");
 
     private MicroProgram() {}
@@ -39,7 +39,7 @@ final class MicroProgram {
         return ServerProcess.program("micro-gateway", command, Map.of(), Ask.postPage());
     }
 
-    /** Runs a part to completion, and returns the numbers that it prints. */
+    /** Runs a subcommand to completion, and returns the numbers that it prints. */
     static double[] numbers(String... arguments) {
         var command = Stream.concat(Stream.of(PROGRAM.toString()), Stream.of(arguments)).toList();
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -6,12 +6,12 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * Converts decimal text to exact numbers of at most {@link #DIGITS_MAX} digits: {@code 1e999999999}
+ * Converts decimal text to exact numbers, limited by {@link #DIGITS_MAX}: {@code 1e999999999}
  * is a short text for a number that fills the memory.
  */
 final class Numbers {
 
-    /** The limit on digits before and after the point, when written without an exponent. */
+    /** The limit on digits on each side of the point, once an exponent is written out. */
     static final int DIGITS_MAX = 1000;
 
     private Numbers() {}

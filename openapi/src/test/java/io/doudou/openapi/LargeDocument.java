@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A program that writes a document of 5 MB with 1,000 operations and 2,000 schemas, makes sources
- * of it and compiles them. It prints the processor time of both steps, which does not depend on
- * other programs.
+ * A program that generates a client from a document of 5 MB with 1,000 operations and 2,000
+ * schemas, and compiles the client of a second document, which may have fewer schemas. It prints
+ * the processor time of both steps, which does not depend on other programs.
  */
 final class LargeDocument {
 
@@ -18,8 +18,8 @@ final class LargeDocument {
     private LargeDocument() {}
 
     /**
-     * @param arguments a folder, and for how many resources of each tag, up to 10, the compiled
-     *     operations have schemas of their own
+     * @param arguments a folder, and a number from 1 to 10: how many of the ten resources of each
+     *     tag have their own schemas in the second document
      */
     public static void main(String[] arguments) throws IOException {
         var folder = Path.of(arguments[0]);

@@ -42,7 +42,7 @@ final class Changes implements AutoCloseable {
     private final Runnable begun;
     private final BlockingQueue<Path> events = new LinkedBlockingQueue<>();
 
-    /** Whether there was no change since {@link #next} returned. */
+    /** Whether there was no change since {@link #next} was last called. */
     private final AtomicBoolean idle = new AtomicBoolean(true);
 
     private final DirectoryWatcher watcher;

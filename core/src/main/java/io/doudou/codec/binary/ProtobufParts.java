@@ -20,7 +20,7 @@ final class ProtobufParts {
         this.ends = new int[partsMax];
     }
 
-    /** Notes the end of a field, which may have been left out. */
+    /** Call after each field; does nothing if the field wrote no bytes. */
     void end() {
         int from = beginOf(count);
         if (out.length() > from) {

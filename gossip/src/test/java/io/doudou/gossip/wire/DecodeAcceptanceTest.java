@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The decoder accepts and refuses the same inputs as the Go decoders. */
+/** The decoder accepts and refuses the same inputs as memberlist in its "current" version. */
 class DecodeAcceptanceTest {
 
-    /** Where this decoder is stricter on purpose, and why. */
+    /** The cases that Go accepts and this decoder refuses on purpose. */
     private static final Map<String, Refusal> STRICTER =
             Map.of(
                     "invalid UTF-8 in Node", Refusal.MALFORMED,
@@ -87,6 +87,7 @@ class DecodeAcceptanceTest {
                 : "83a44e6f6465a462657461a158" + "91".repeat(2000) + "c0a55365714e6f01";
     }
 
+    /** The cases name no message type, so it is inferred from a field that only it has. */
     private static String name(Vectors fields) {
         return List.of("Nack:indirectPing", "Payload:ackResp", "Vsn:alive", "From:suspect").stream()
                 .map(pair -> pair.split(":"))

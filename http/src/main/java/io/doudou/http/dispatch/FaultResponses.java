@@ -31,7 +31,7 @@ public final class FaultResponses {
 
     private static final Logger LOG = System.getLogger(FaultResponses.class.getName());
 
-    /** A request that this server does not support is not a failure of the server. */
+    /** Not logged: a request that the server does not support is no failure of the server. */
     private static final int NOT_IMPLEMENTED = 501;
 
     private static final int INVALID = 400;
@@ -72,7 +72,7 @@ public final class FaultResponses {
     /**
      * Returns a copy that writes HTTP errors in another format.
      *
-     * @param other null: problem documents
+     * @param other the format, or null for problem documents
      */
     public FaultResponses in(@Nullable ErrorForm<?> other) {
         return other == form
@@ -88,8 +88,8 @@ public final class FaultResponses {
     }
 
     /**
-     * The {@link #refusal} for an HTTP request. For other protocols a problem document, which they
-     * convert themselves.
+     * The error response for a request: the {@link #refusal} for plain HTTP, and else a problem
+     * document, which the protocol converts to its own format.
      */
     public Response response(Throwable failure, String path, Request request) {
         var id = CallScope.current().requestId();
@@ -139,7 +139,7 @@ public final class FaultResponses {
                         });
     }
 
-    /** Replaces the body by one in the format of the service; keeps the headers of the status. */
+    /** Replaces the body by one in the format of the service; keeps the other headers. */
     private static Response formed(
             ErrorForm<?> form, Response problem, Fault fault, String path, String requestId) {
         try {
@@ -172,7 +172,7 @@ public final class FaultResponses {
         var document = new ProblemDocument(fault, path, requestId).json();
         var response = Response.of(fault.status(), ProblemDocument.TYPE, document);
         if (fault.status() == 401) {
-            // A 401 needs a challenge (RFC 9110, 15.5.2); this one opens no browser dialog.
+            // A 401 needs a challenge (RFC 9110, 15.5.2).
             return response.with("WWW-Authenticate", admission.challenge(fault));
         }
         return fault.code().equals(Decompression.UNSUPPORTED)

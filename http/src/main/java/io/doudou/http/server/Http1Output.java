@@ -21,7 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntConsumer;
 
-/** The outgoing half of one HTTP/1 connection. Confined to its loop. */
+/** Writes to one HTTP/1 connection and limits its buffered bytes. Confined to its event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel; that is handled.
 final class Http1Output {
 
@@ -191,12 +191,12 @@ final class Http1Output {
     }
 
     /**
-     * Flushes, and calls {@code ready} when everything was sent and the system's send buffer has
-     * space, with the number of bytes.
+     * Flushes, and when everything was sent and the socket is writable again, calls {@code ready}
+     * with the number of bytes that may be written.
      */
     void whenWritable(IntConsumer ready) {
         if (socket == null) {
-            // TLS encrypts on flush, and the probe bypasses it.
+            // The wait below flushes the socket, but not the TLS handler in front of it.
             channel.flush();
         }
         unflushed = false;
@@ -209,14 +209,14 @@ final class Http1Output {
                 });
     }
 
-    /** The number of unsent bytes; not 0 while {@link #whenWritable} waits. */
+    /** Unsent bytes, plus 1 while {@link #whenWritable} waits, so that the write timeout runs. */
     long waitingBytes() {
         return OpenSocket.unsentBytes(channel) + (isAwaitingRoom ? 1 : 0);
     }
 
     /**
-     * Linux reports a socket as writable when a third of its send buffer is free. Java reports the
-     * size of the buffer without the kernel's own overhead, which is as much again.
+     * Linux reports a socket as writable when a third of its send buffer is free. Java reports half
+     * of the real size, so half of that number, a quarter of the buffer, is sure to fit.
      */
     private int roomBytes() {
         var buffer = channel.config().getOption(ChannelOption.SO_SNDBUF);

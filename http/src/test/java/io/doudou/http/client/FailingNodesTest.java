@@ -84,7 +84,7 @@ class FailingNodesTest extends RegisteredNodesTest {
     }
 
     @Test
-    void aServiceThatDoesNotRespondKeepsFewCallsWaitingAndTheOthersFailAtOnce() throws Exception {
+    void fewCallsMayBypassAnOpenBreakerAndFurtherCallsFailAtOnce() throws Exception {
         join("a");
         fail(FAILURES_MAX);
         var calls = slowCalls(Breaker.ANYWAY_MAX);

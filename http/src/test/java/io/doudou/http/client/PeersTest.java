@@ -88,9 +88,9 @@ class PeersTest {
         assertThat(registry.questions).containsExactly("watch", "lookup");
     }
 
-    /** With a watch, the first response of the registry is enough. */
+    /** Once a watch is open, a lookup may return before all nodes have responded. */
     @Test
-    void aCustomSelectionSeesAllNodesBeforeChoosing() {
+    void aCustomSelectionLooksUpBeforeItWatches() {
         join("a");
         var west = Selection.among(NodeFilter.label("zone", "west"));
         try (var particular = peers(registry, west)) {
@@ -186,7 +186,7 @@ class PeersTest {
     }
 
     @Test
-    void nodesThatHaveLeftAreForgottenAtOnce() {
+    void nodesThatTheRegistryReportsAsLeftAreForgottenAtOnce() {
         try (var telling = Registry.inMemory();
                 var known = peers(telling)) {
             var service = service("a");
@@ -197,7 +197,7 @@ class PeersTest {
         }
     }
 
-    /** A registry in memory that counts lookups, which can fail. */
+    /** Records lookups and watches, can fail, and does not report that a node has left. */
     private static final class DistantRegistry implements Registry {
 
         final List<String> questions = new CopyOnWriteArrayList<>();
