@@ -6,8 +6,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * Converts decimal text to exact numbers, limited by {@link #DIGITS_MAX}: {@code 1e999999999}
- * is a short text for a number that fills the memory.
+ * Converts decimal text to exact numbers, limited by {@link #DIGITS_MAX}: {@code 1e999999999} is a
+ * short text for a number that fills the memory.
  */
 final class Numbers {
 

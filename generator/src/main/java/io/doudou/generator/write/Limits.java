@@ -228,7 +228,8 @@ final class Limits {
             case DECIMAL -> value;
             case BIG_INTEGER -> CodeBlock.of("new $T($L)", BigDecimal.class, value);
             // Widening would turn 0.1f into 0.10000000149.
-            case FLOAT -> CodeBlock.of("new $T($T.toString($L))", BigDecimal.class, Float.class, value);
+            case FLOAT ->
+                    CodeBlock.of("new $T($T.toString($L))", BigDecimal.class, Float.class, value);
             default -> CodeBlock.of("$T.valueOf($L)", BigDecimal.class, value);
         };
     }
