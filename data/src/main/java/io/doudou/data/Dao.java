@@ -226,9 +226,11 @@ public abstract class Dao<R, K> {
 
     /**
      * Inserts a row or updates the existing one. Rows are matched by key or, if the key is yet to
-     * be generated, by the first unique column, if any. The record's version is not checked.
+     * be generated, by the first unique column, if any; null matches no row. The record's version
+     * is not checked.
      *
      * @return the stored record, with its key and version
+     * @throws ConstraintViolated if another row has the same value in another unique column
      */
     public final R upsert(R row) {
         return upsert(row, columns);
@@ -246,15 +248,15 @@ public abstract class Dao<R, K> {
                         .filter(each -> each.is(hasKey ? Trait.KEY : Trait.UNIQUE))
                         .limit(hasKey ? columns.size() : 1)
                         .toList();
-        if (same.isEmpty()) {
+        if (same.isEmpty()
+                || (same.getFirst().is(Trait.NULLABLE) && !present(row).containsAll(same))) {
             return insert(row);
         }
         return database.transaction(
                 () -> {
-                    if (database.dialect() == Dialect.H2) {
+                    if (database.dialect() == Dialect.H2
+                            || !tryUpsert(sql.upsert(hasKey, same, changed), row)) {
                         updateOrInsert(row, same, changed);
-                    } else {
-                        execute(sql.upsert(hasKey, same, changed), row);
                     }
                     return find(same, row)
                             .orElseThrow(
@@ -262,7 +264,20 @@ public abstract class Dao<R, K> {
                 });
     }
 
-    /** H2 has no upsert statement that leaves some columns unchanged. */
+    /** Returns false, and changes nothing, if MySQL found a row by another unique index. */
+    private boolean tryUpsert(Statement upsert, R row) {
+        try {
+            execute(upsert, row);
+            return true;
+        } catch (StatementRefused refused) {
+            if (database.dialect().isMySql() && Failures.isOfSeveralRows(refused)) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    /** Also for H2, which has no upsert statement that leaves some columns unchanged. */
     private void updateOrInsert(R row, List<Column<?>> same, List<Column<?>> changed) {
         if (execute(sql.updateBy(same, changed), row) == 0) {
             insert(row);

@@ -73,6 +73,11 @@ final class Failures {
                 && OUT_OF_RANGE.contains(state(failure));
     }
 
+    /** Whether a subquery returned several rows in the place of one value. */
+    static boolean isOfSeveralRows(StatementRefused refused) {
+        return refused.getCause() instanceof SQLException failure && state(failure).equals("21000");
+    }
+
     /** Whether the connection is gone, and others of the pool may be. */
     static boolean isLost(SQLException failure) {
         var state = state(failure);

@@ -137,14 +137,26 @@ final class TableSql {
                         .map(this::newValue)
                         .toList();
         var insert = insert(hasKey);
+        // The list of assignments must not be empty, so the matching column is set to itself.
+        var first = quoted(same.getFirst());
         var conflict =
                 dialect.isMySql()
-                        ? " on duplicate key update "
-                        : " on conflict (" + names(same) + ") do update set ";
-        // The list of assignments must not be empty, so the matching column is set to itself.
-        var first = dialect.quoted(same.getFirst().name());
-        var assignments = set.isEmpty() ? first + " = " + value(first) : String.join(", ", set);
-        return new Statement(insert.sql() + conflict + assignments, insert.parameters());
+                        ? " on duplicate key update " + guard(same) + (set.isEmpty() ? "" : ", ")
+                        : " on conflict ("
+                                + names(same)
+                                + ") do update set "
+                                + (set.isEmpty() ? first + " = " + value(first) : "");
+        return new Statement(insert.sql() + conflict + String.join(", ", set), insert.parameters());
+    }
+
+    /**
+     * MySQL updates the row that conflicts in any unique index. This assignment changes nothing,
+     * but fails the statement with a subquery of two rows unless that row matches in these columns.
+     */
+    private String guard(List<Column<?>> same) {
+        var matches = same.stream().map(this::quoted).map(name -> name + " = " + value(name));
+        return "%1$s = if(%2$s, %1$s, (select null union all select null))"
+                .formatted(quoted(same.getFirst()), matches.collect(joining(" and ")));
     }
 
     private String newValue(Column<?> column) {

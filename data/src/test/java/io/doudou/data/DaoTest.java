@@ -248,6 +248,27 @@ class DaoTest {
     }
 
     @Test
+    void anUpsertNeverChangesARowThatItDoesNotMatch() {
+        Tables.update(database, Account.class);
+        var accounts = AccountDao.of(database);
+        var ada = accounts.upsert(new Account(0, "ada@example.org", "ada"));
+        var bob = accounts.upsert(new Account(0, "bob@example.org", "bob"));
+        for (var clashing :
+                List.of(
+                        new Account(0, bob.mail(), "ada"),
+                        new Account(0, "eve@example.org", "ada"),
+                        new Account(bob.id(), bob.mail(), "ada"),
+                        new Account(99, "eve@example.org", "ada"))) {
+            assertThatExceptionOfType(ConstraintViolated.class)
+                    .as("%s", clashing)
+                    .isThrownBy(() -> accounts.upsert(clashing))
+                    .matches(violated -> violated.rule() == ConstraintViolated.Rule.UNIQUE);
+        }
+        var withoutMail = accounts.upsert(new Account(0, null, "eve"));
+        assertThat(accounts.select(noCondition())).containsExactlyInAnyOrder(ada, bob, withoutMail);
+    }
+
+    @Test
     void manyRowsAreChangedByACondition() {
         books.insertAll(
                 List.of(
