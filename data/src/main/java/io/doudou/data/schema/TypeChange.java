@@ -1,16 +1,17 @@
 package io.doudou.data.schema;
 
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Decides whether every value of one column type fits into another. */
 final class TypeChange {
 
     private static final Pattern TYPE =
-            Pattern.compile("([a-z ]+?)\\s*(?:\\(([^)]*)\\))?([a-z ]*)");
+            Pattern.compile("([a-z ]+?)\\s*(?:\\(([^)]*)\\)([a-z ]*))?");
+
+    private static final Pattern SIZE = Pattern.compile("\\d{1,9}(, ?\\d{1,9})?");
 
     /** In each list, a type holds all values of the types before it. */
     private static final List<List<String>> WIDER =
@@ -21,13 +22,10 @@ final class TypeChange {
                     List.of("real", "double precision"),
                     List.of("tinytext", "text", "mediumtext", "longtext"),
                     List.of("varchar", "text", "mediumtext", "longtext"),
-                    List.of("varchar", "longtext"),
                     List.of("character varying", "text"),
                     List.of("character varying", "character large object"),
                     List.of("varbinary", "longblob"),
-                    List.of("binary varying", "binary large object"),
-                    List.of("enum", "varchar"),
-                    List.of("json", "jsonb"));
+                    List.of("binary varying", "binary large object"));
 
     private TypeChange() {}
 
@@ -37,31 +35,46 @@ final class TypeChange {
         if (from.equals(to) || !old.matches() || !wanted.matches()) {
             return !from.equals(to);
         }
-        if (!old.group(3).equals(wanted.group(3))) {
+        if (!Objects.toString(old.group(3), "").equals(Objects.toString(wanted.group(3), ""))) {
             // Unsigned, a time zone, a character set.
             return true;
         }
-        if (old.group(1).equals(wanted.group(1))) {
-            return old.group(1).equals("enum")
-                    ? !constants(wanted.group(2)).containsAll(constants(old.group(2)))
-                    : isSmaller(old.group(2), wanted.group(2));
+        var size = Objects.toString(old.group(2), "");
+        var wantedSize = Objects.toString(wanted.group(2), "");
+        if (old.group(1).equals("enum")) {
+            return !holdsAll(wanted.group(1), wantedSize, SqlText.items(size));
         }
+        if (old.group(1).equals(wanted.group(1))) {
+            return isSmaller(size, wantedSize);
+        }
+        // The size of an integer is only its display width.
+        boolean isLimited = !wantedSize.isEmpty() && !wanted.group(1).endsWith("int");
+        return isLimited || !isWider(old.group(1), wanted.group(1));
+    }
+
+    private static boolean holdsAll(String type, String size, List<String> constants) {
+        return switch (type) {
+            case "enum" -> SqlText.items(size).containsAll(constants);
+            case "varchar" ->
+                    constants.stream()
+                            .map(each -> String.valueOf(SqlText.text(each).length()))
+                            .noneMatch(length -> isSmaller(length, size));
+            default -> false;
+        };
+    }
+
+    private static boolean isWider(String from, String to) {
         return WIDER.stream()
-                .noneMatch(
-                        types ->
-                                types.contains(old.group(1))
-                                        && types.indexOf(old.group(1))
-                                                < types.indexOf(wanted.group(1)));
+                .anyMatch(types -> types.contains(from) && types.indexOf(from) < types.indexOf(to));
     }
 
-    private static Set<String> constants(String list) {
-        return new HashSet<>(Arrays.asList(list.split(",", -1)));
-    }
-
-    /** Whether the new size holds less: {@code 8,2} holds {@code 6,1}; no size means no limit. */
+    /**
+     * Whether the new size may hold less: {@code 8,2} holds {@code 6,1}. A missing size may,
+     * because it means no limit for some types and no fraction for others.
+     */
     private static boolean isSmaller(String from, String to) {
-        if (to == null || from == null) {
-            return to != null;
+        if (!SIZE.matcher(from).matches() || !SIZE.matcher(to).matches()) {
+            return true;
         }
         var old = numbers(from);
         var wanted = numbers(to);

@@ -253,6 +253,28 @@ class PlannerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    enum('NEW','SOLD')     | varchar(3)                 | true
+                    enum('NEW','SOLD')     | varchar(4)                 | false
+                    enum('A,B,C')          | varchar(4)                 | true
+                    set('A','B')           | set('A')                   | true
+                    float(7,4)             | double(5,2)                | true
+                    datetime(6)            | datetime                   | true
+                    int                    | bigint unsigned            | true
+                    bigint                 | integer                    | true
+                    integer                | bigint                     | false
+                    int(11)                | bigint(20)                 | false
+                    character varying(50)  | text                       | false
+                    character varying(50)  | character large object(10) | true
+                    """)
+    void aTypeLosesDataUnlessItHoldsEveryOldValue(String from, String to, boolean loses) {
+        assertThat(TypeChange.loses(from, to)).isEqualTo(loses);
+    }
+
     private static String row(Connection connection) throws SQLException {
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery("select name, amount, remark, price from item")) {
