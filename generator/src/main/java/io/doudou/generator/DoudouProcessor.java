@@ -33,6 +33,7 @@ import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
+import javax.tools.Diagnostic;
 import javax.tools.StandardLocation;
 
 /**
@@ -136,6 +137,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
         var problems = new ArrayList<>(reader.problems());
         problems.addAll(Checks.of(service));
+        warn(reader.warnings(), type);
         problems.forEach(problem -> report(problem, type));
         UncheckedResults.warn(type, processingEnv.getElementUtils(), processingEnv.getMessager());
         // If no processor generates the missing type, the compiler itself reports it.
@@ -161,6 +163,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
         var problems = new ArrayList<>(reader.problems());
         problems.addAll(Checks.of(topics));
+        warn(reader.warnings(), type);
         problems.forEach(problem -> report(problem, type));
         if (problems.isEmpty() && !reader.isUnresolved()) {
             numbered(topics.contract().javaName(), ShapesReader.read(topics), type)
@@ -218,7 +221,17 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
     }
 
+    private void warn(List<Problem> warnings, TypeElement service) {
+        if (!UncheckedResults.isSuppressed(service)) {
+            warnings.forEach(warning -> report(Diagnostic.Kind.WARNING, warning, service));
+        }
+    }
+
     private void report(Problem problem, TypeElement service) {
+        report(Diagnostic.Kind.ERROR, problem, service);
+    }
+
+    private void report(Diagnostic.Kind kind, Problem problem, TypeElement service) {
         var element = problem.origin() instanceof ElementOrigin at ? at.element() : service;
         var messager = processingEnv.getMessager();
         boolean isEclipse = processingEnv.getClass().getName().startsWith("org.eclipse.");
@@ -227,9 +240,9 @@ public final class DoudouProcessor extends AbstractProcessor {
                 && (element.getKind() == ElementKind.FIELD || element instanceof TypeElement)) {
             // The Eclipse compiler has no line numbers for record components or nested types.
             var name = record.getSimpleName() + "." + element.getSimpleName() + ": ";
-            messager.printError(name + problem.sentence(), outermost(record));
+            messager.printMessage(kind, name + problem.sentence(), outermost(record));
         } else {
-            messager.printError(problem.sentence(), element);
+            messager.printMessage(kind, problem.sentence(), element);
         }
     }
 

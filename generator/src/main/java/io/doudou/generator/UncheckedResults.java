@@ -51,7 +51,7 @@ final class UncheckedResults {
         }
     }
 
-    private static boolean isSuppressed(Element element) {
+    static boolean isSuppressed(Element element) {
         return element.getAnnotationMirrors().stream()
                 .filter(each -> is(each, "java.lang.SuppressWarnings"))
                 .flatMap(each -> each.getElementValues().values().stream())

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Constraints on return values are not validated, so the compiler warns about them. */
+/** The compiler warns about constraints that are never validated, as on return values. */
 class UncheckedResultsTest {
 
     @TempDir private Path folder;
@@ -34,6 +34,7 @@ class UncheckedResultsTest {
                             @SuppressWarnings("doudou")
                             @Max(9) int getCount();
                             @Min(1) @Min(2) int getFloor();
+                            void getShelf(@NotNull @org.jspecify.annotations.Nullable String name);
                         }
                         """);
 
@@ -43,6 +44,7 @@ class UncheckedResultsTest {
                 .filteredOn(line -> line.startsWith("LoanService.java"))
                 .satisfiesExactly(
                         line -> assertThat(line).contains(":11 @Min on the result of getFloor"),
+                        line -> assertThat(line).contains(":12 @NotNull is never checked"),
                         line -> assertThat(line).contains(":6 @Size on the result of getTitles"),
                         line ->
                                 assertThat(line)

@@ -6,14 +6,23 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the compile errors of one service while it is read, without duplicates. */
+/** Collects the compile errors and warnings of one service while it is read, without duplicates. */
 final class Problems {
 
     private final Set<Problem> list = new LinkedHashSet<>();
+    private final Set<Problem> warnings = new LinkedHashSet<>();
     private boolean unresolved;
 
     void add(Site site, String sentence) {
         list.add(new Problem(site.origin(), site.prefix() + sentence));
+    }
+
+    void warn(Site site, String sentence) {
+        warnings.add(new Problem(site.origin(), site.prefix() + sentence));
+    }
+
+    List<Problem> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** A type does not exist yet: another processor may still write it. */

@@ -69,6 +69,11 @@ public final class ServiceReader {
         return reading.problems().list();
     }
 
+    /** The compiler warnings, in the order in which they were found. */
+    public List<Problem> warnings() {
+        return reading.problems().warnings();
+    }
+
     /** Whether a type was missing that another processor may write in this compilation. */
     public boolean isUnresolved() {
         return reading.problems().isUnresolved();

@@ -56,6 +56,12 @@ final class TypeReader {
      */
     TypeUse read(TypeMirror mirror, List<AnnotationMirror> annotations, Site site) {
         boolean nullable = annotations.stream().anyMatch(TypeReader::isNullable);
+        if (nullable
+                && Annotations.unpacked(annotations).stream().anyMatch(TypeReader::isNotNull)) {
+            // No error, because existing programs have both.
+            problems.warn(
+                    site, "@NotNull is never checked on a @Nullable value: remove one of them");
+        }
         if (mirror instanceof TypeVariable variable
                 && site.arguments().containsKey(variable.asElement())) {
             return merged(site.arguments().get(variable.asElement()), nullable, annotations, site);
@@ -99,6 +105,10 @@ final class TypeReader {
 
     private static boolean isNullable(AnnotationMirror annotation) {
         return Annotations.type(annotation).getSimpleName().contentEquals("Nullable");
+    }
+
+    private static boolean isNotNull(AnnotationMirror annotation) {
+        return Annotations.name(annotation).equals("jakarta.validation.constraints.NotNull");
     }
 
     /** Resolves a type variable and adds the annotations of this use. */
