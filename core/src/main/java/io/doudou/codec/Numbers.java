@@ -40,19 +40,6 @@ final class Numbers {
         return shortest.scale() <= 0 ? shortest.toBigInteger() : null;
     }
 
-    /**
-     * Parses an integer, clamped to the range of a {@code long}.
-     *
-     * @throws NumberFormatException when the text is not an integer
-     */
-    static long clampedLong(String text) {
-        var value = bigInteger(text);
-        if (value == null) {
-            throw new NumberFormatException(text);
-        }
-        return clamped(value);
-    }
-
     /** The nearest {@code long}. */
     static long clamped(BigInteger value) {
         if (value.bitLength() < Long.SIZE) {

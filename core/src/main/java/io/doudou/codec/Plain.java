@@ -28,6 +28,7 @@ enum Plain {
     SHORT,
     INT,
     LONG,
+    CLAMPED_LONG,
     FLOAT,
     DOUBLE,
     CHAR,
@@ -59,6 +60,7 @@ enum Plain {
             case SHORT -> Short.valueOf(digits(text));
             case INT -> Integer.valueOf(digits(text));
             case LONG -> Long.valueOf(digits(text));
+            case CLAMPED_LONG -> Numbers.clamped(present(Numbers.bigInteger(text)));
             case FLOAT -> parseFloat(text);
             case DOUBLE -> parseDouble(text);
             case CHAR -> parseChar(text);

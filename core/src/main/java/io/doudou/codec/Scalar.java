@@ -35,8 +35,7 @@ public final class Scalar<T> {
     public static final Scalar<Long> LONG = of("a whole number of 64 bits", Plain.LONG);
 
     /** An integer of any size, clamped to the range of a {@code long}. */
-    public static final Scalar<Long> CLAMPED_LONG =
-            of("a whole number", Numbers::clampedLong, String::valueOf);
+    public static final Scalar<Long> CLAMPED_LONG = of("a whole number", Plain.CLAMPED_LONG);
 
     public static final Scalar<Float> FLOAT = of("a finite number", Plain.FLOAT);
     public static final Scalar<Double> DOUBLE = of("a finite number", Plain.DOUBLE);

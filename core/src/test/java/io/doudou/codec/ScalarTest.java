@@ -34,6 +34,11 @@ class ScalarTest {
         assertThat(scalar.parse(text)).isEqualTo(value);
     }
 
+    @Test
+    void anEmptyClampedNumberIsAbsentLikeAnyOtherNumber() {
+        assertThat(List.of(Scalar.LONG, Scalar.CLAMPED_LONG)).noneMatch(Scalar::takesEmptyText);
+    }
+
     static List<Arguments> values() {
         return List.of(
                 arguments(Scalar.STRING, " a ", " a "),
