@@ -30,7 +30,6 @@ final class SchemaLimits {
     private final List<String> sentences = new ArrayList<>();
     private Optional<Limit.AtLeast> least = Optional.empty();
     private Optional<Limit.AtMost> most = Optional.empty();
-    private Optional<Integer> fractionDigits = Optional.empty();
     private Optional<BigDecimal> multiple = Optional.empty();
     private boolean isDistinct;
     private Optional<Boolean> only = Optional.empty();
@@ -69,8 +68,6 @@ final class SchemaLimits {
         }
         least.ifPresent(limit -> dialect.minimum(schema, limit.bound(), limit.inclusive()));
         most.ifPresent(limit -> dialect.maximum(schema, limit.bound(), limit.inclusive()));
-        fractionDigits.ifPresent(
-                digits -> schema.put("multipleOf", BigDecimal.ONE.movePointLeft(digits)));
         multiple.ifPresent(number -> schema.put("multipleOf", number));
         if (isDistinct) {
             schema.put("uniqueItems", true);
@@ -97,10 +94,7 @@ final class SchemaLimits {
                 only = Optional.of(exactly.value());
                 yield true;
             }
-            case Limit.MultipleOf of -> {
-                multiple = Optional.of(of.number());
-                yield isNumber();
-            }
+            case Limit.MultipleOf of -> isNumber() && tighten(of);
             case Limit.Distinct _ -> {
                 isDistinct = true;
                 yield true;
@@ -143,12 +137,21 @@ final class SchemaLimits {
     private boolean tighten(Limit.Digits limit) {
         var beyond = BigDecimal.ONE.movePointRight(limit.integer());
         if (measure == Measure.NUMBER) {
-            fractionDigits =
-                    Optional.of(
-                            Math.min(limit.fraction(), fractionDigits.orElse(limit.fraction())));
+            tighten(new Limit.MultipleOf(BigDecimal.ONE.movePointLeft(limit.fraction())));
         }
         return tighten(new Limit.AtLeast(beyond.negate(), false))
                 && tighten(new Limit.AtMost(beyond, false));
+    }
+
+    /** A schema has only one {@code multipleOf}: the least common multiple of all. */
+    private boolean tighten(Limit.MultipleOf limit) {
+        var one = limit.number();
+        var other = multiple.orElse(one);
+        int scale = Math.max(one.scale(), other.scale());
+        var divisor =
+                one.setScale(scale).unscaledValue().gcd(other.setScale(scale).unscaledValue());
+        multiple = Optional.of(one.multiply(other).divide(new BigDecimal(divisor, scale)));
+        return true;
     }
 
     private boolean tighten(Limit.Length limit) {

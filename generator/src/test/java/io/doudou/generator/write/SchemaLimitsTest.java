@@ -63,6 +63,17 @@ class SchemaLimitsTest {
     }
 
     @Test
+    void severalStepsBecomeTheirLeastCommonMultiple() {
+        var quarters = new Limit.MultipleOf(new BigDecimal("0.25"));
+
+        assertThat(members(V3_1, Measure.NUMBER, new Limit.Digits(3, 1), quarters))
+                .endsWith("\"multipleOf\": 0.5 }");
+        assertThat(members(V3_1, Measure.NUMBER, quarters, new Limit.Digits(3, 2)))
+                .endsWith("\"multipleOf\": 0.25 }");
+        assertThat(members(V3_1, Measure.TEXT, quarters)).doesNotContain("multipleOf");
+    }
+
+    @Test
     void severalPatternsMustAllHold() {
         var letters = new Limit.Matches("[a-z]*", Set.of());
 
