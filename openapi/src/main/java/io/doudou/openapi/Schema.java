@@ -105,6 +105,10 @@ final class Schema {
         return node.at("properties").members().isEmpty() ? types() : List.of();
     }
 
+    boolean isRecord() {
+        return choices().isEmpty() && !properties().isEmpty();
+    }
+
     private List<Node> types() {
         return alternatives().stream()
                 .filter(each -> !isNull(each))
@@ -164,7 +168,7 @@ final class Schema {
         return reached(node.at("allOf").items());
     }
 
-    /** Drops broken references, which {@link Schemas} reports. */
+    /** Drops broken references, which {@link Choices} reports. */
     private static List<Node> reached(List<Node> parts) {
         return parts.stream().filter(each -> each.reached().isPresent()).toList();
     }

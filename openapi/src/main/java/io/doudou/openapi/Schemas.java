@@ -31,13 +31,6 @@ final class Schemas {
 
     private static final int DEPTH_MAX = 60;
 
-    /** Members that hold values, which may look like schemas and references. */
-    private static final Set<String> VALUES =
-            Set.of("example", "examples", "default", "enum", "const");
-
-    /** Objects whose keys the document chose, so a key {@code default} may name a schema. */
-    private static final Set<String> OF_NAMES = Set.of("properties", "schemas", "definitions");
-
     private static final Method.Annotation OTHER_MEMBERS = new Method.Annotation("OtherMembers");
 
     private final ValueExamples examples = new ValueExamples();
@@ -45,13 +38,12 @@ final class Schemas {
     private final Omissions omissions;
     private final Side side;
     private final SentSchemas sent;
+    private final Choices choices;
     private final Map<String, String> names = new HashMap<>();
 
     /** The number of schemas with each simple name. */
     private final Map<String, Integer> uses = new HashMap<>();
 
-    private final Map<String, List<Node>> children;
-    private final Map<String, Tag> tags = new HashMap<>();
     private final Set<String> written = new HashSet<>();
 
     private final boolean isExact;
@@ -63,9 +55,6 @@ final class Schemas {
     private final Deque<Runnable> postponed = new ArrayDeque<>();
 
     private int depth;
-
-    /** The discriminator member, and its value for one record. */
-    private record Tag(String member, String value) {}
 
     /**
      * The schemas of a document.
@@ -90,53 +79,12 @@ final class Schemas {
         named.stream()
                 .map(each -> simple(each.name()))
                 .forEach(each -> uses.merge(each, 1, Integer::sum));
-        this.children = children(named);
+        this.choices = new Choices(root, named, omissions);
         // Reserve the document's names first, so that an unnamed type never takes one.
         named.stream()
                 .flatMap(each -> each.reached().stream())
                 .filter(each -> isDeclared(Schema.of(each)))
                 .forEach(each -> name(each, outside));
-        tagAll(root, new HashSet<>());
-    }
-
-    /** Finds all discriminators in the document before any of their records is generated. */
-    private void tagAll(Node node, Set<String> seen) {
-        if (!seen.add(node.identity())) {
-            return;
-        }
-        if (node.at("$ref").exists()) {
-            node.reached().ifPresent(each -> tagAll(each, seen));
-            return;
-        }
-        for (var joined : List.of("allOf", "oneOf", "anyOf")) {
-            node.at(joined).items().forEach(each -> each.reached(omissions));
-        }
-        if (node.at("discriminator").exists()) {
-            tag(node);
-        }
-        boolean hasNames = OF_NAMES.contains(node.name());
-        node.members()
-                .forEach(
-                        (name, member) -> {
-                            if (hasNames || !VALUES.contains(name)) {
-                                tagAll(member, seen);
-                            }
-                        });
-        node.items().forEach(each -> tagAll(each, seen));
-    }
-
-    /** The schemas that extend another with {@code allOf}, by the identity of their parent. */
-    private static Map<String, List<Node>> children(Iterable<Node> schemas) {
-        var children = new LinkedHashMap<String, List<Node>>();
-        for (var schema : schemas) {
-            for (var part : schema.at("allOf").items()) {
-                var parent =
-                        part.reached().filter(_ -> part.at("$ref").exists()).map(Node::identity);
-                parent.ifPresent(
-                        each -> children.computeIfAbsent(each, _ -> new ArrayList<>()).add(schema));
-            }
-        }
-        return children;
     }
 
     private String name(Node schema, Scope user) {
@@ -157,106 +105,8 @@ final class Schemas {
     }
 
     private boolean isDeclared(Schema schema) {
-        return !schema.constants().isEmpty() || isChoice(schema) || isRecord(schema);
+        return !schema.constants().isEmpty() || choices.isChoice(schema) || schema.isRecord();
     }
-
-    private boolean isRecord(Schema schema) {
-        return schema.choices().isEmpty() && !schema.properties().isEmpty();
-    }
-
-    // --- Choices ---------------------------------------------------------------------------------
-
-    private boolean isChoice(Schema schema) {
-        var records = records(schema);
-        return (schema.node().at("discriminator").exists()
-                        ? !records.isEmpty()
-                        : records.size() > 1)
-                && records.stream().allMatch(each -> isRecord(Schema.of(each)));
-    }
-
-    /** The records of a choice: its alternatives, or all schemas that extend it. */
-    private List<Node> records(Schema schema) {
-        if (!schema.choices().isEmpty()) {
-            var seen = new HashSet<String>();
-            return schema.choices().stream()
-                    .map(Schemas::unwrapped)
-                    .filter(each -> seen.add(each.target().identity()))
-                    .toList();
-        }
-        return schema.node().at("discriminator").exists()
-                ? descendants(schema.node(), new HashSet<>())
-                : List.of();
-    }
-
-    /** The reference in an alternative that only annotates it. */
-    private static Node unwrapped(Node alternative) {
-        return alternative.at("$ref").exists()
-                ? alternative
-                : Schema.of(alternative).same().orElse(alternative);
-    }
-
-    /** The schemas that extend one, also through others; a further discriminator has its own. */
-    private List<Node> descendants(Node parent, Set<String> seen) {
-        var all = new ArrayList<Node>();
-        for (var child : children.getOrDefault(parent.identity(), List.of())) {
-            if (seen.add(child.identity())) {
-                all.add(child);
-                if (!child.at("discriminator").exists()) {
-                    all.addAll(descendants(child, seen));
-                }
-            }
-        }
-        return all;
-    }
-
-    /** Stores the discriminator value of each record of a choice. */
-    private void tag(Node node) {
-        var schema = Schema.of(node);
-        if (!isChoice(schema)) {
-            return;
-        }
-        var discriminator = schema.node().at("discriminator");
-        // In Swagger 2 the discriminator is just the member's name.
-        var member =
-                discriminator.isMap() ? discriminator.text("propertyName") : discriminator.text();
-        var values = new HashMap<String, String>();
-        for (var each : discriminator.at("mapping").members().entrySet()) {
-            var meant = each.getValue().text();
-            values.putIfAbsent(meant.substring(meant.lastIndexOf('/') + 1), each.getKey());
-        }
-        for (var record : records(schema)) {
-            var target = record.target();
-            var value = values.getOrDefault(target.name(), ownTag(record, member));
-            var tag = new Tag(member, value);
-            var other = tags.putIfAbsent(target.identity(), tag);
-            if (other != null && !other.equals(tag)) {
-                omissions.add(
-                        node,
-                        "has "
-                                + target.name()
-                                + ", which another discriminator calls "
-                                + other.value()
-                                + "; only that one is known");
-            }
-        }
-    }
-
-    /** The value in Azure's extension, else the only one that the record allows, else its name. */
-    private static String ownTag(Node record, String member) {
-        var extension = record.target().at("x-ms-discriminator-value");
-        if (extension.exists()) {
-            return extension.text();
-        }
-        var property = Schema.of(record).properties().get(member);
-        var constants =
-                Optional.ofNullable(property)
-                        .flatMap(Node::reached)
-                        .map(each -> Schema.of(each).constants())
-                        .orElse(List.of());
-        return constants.size() == 1 ? constants.getFirst().text() : record.target().name();
-    }
-
-    // --- Types -----------------------------------------------------------------------------------
 
     /**
      * The type of a schema.
@@ -311,7 +161,7 @@ final class Schemas {
 
     private String unnamed(Schema schema, Scope scope, String hint) {
         // Records implement their sealed interfaces, so these are top-level types.
-        boolean isTopLevel = isChoice(schema);
+        boolean isTopLevel = choices.isChoice(schema);
         var home = isTopLevel ? outside : scope;
         var identity = schema.node().identity();
         var known = home.known(identity);
@@ -332,7 +182,7 @@ final class Schemas {
         if (!schema.constants().isEmpty()) {
             return new EnumType(name, schema.doc(), constants(schema));
         }
-        if (isChoice(schema)) {
+        if (choices.isChoice(schema)) {
             return choice(name, schema, around);
         }
         var within = around.within();
@@ -348,9 +198,9 @@ final class Schemas {
 
     private List<Method.Annotation> annotations(String name, Schema schema) {
         var all = new ArrayList<Method.Annotation>();
-        var tag = tags.get(schema.node().identity());
-        if (tag != null && !tag.value().equals(name)) {
-            all.add(new Method.Annotation("JsonName", tag.value()));
+        var value = choices.tagOf(schema).map(Choices.Tag::value).orElse(name);
+        if (!value.equals(name)) {
+            all.add(new Method.Annotation("JsonName", value));
         }
         var inXml = isXmlUsed ? XmlNames.own(schema.node()) : "";
         if (!inXml.isEmpty() && !inXml.equals(name)) {
@@ -378,7 +228,7 @@ final class Schemas {
     }
 
     private Declaration choice(String name, Schema schema, Scope around) {
-        var records = distinct(schema);
+        var records = choices.distinct(schema);
         var types = new ArrayList<String>();
         for (var each : records) {
             var title = each.text("title");
@@ -386,58 +236,20 @@ final class Schemas {
             // Not by type(), which would take a child that adds nothing for its parent.
             types.add(declared(Schema.of(each), each.at("$ref").exists(), around, hint).text());
         }
-        return new ChoiceType(name, schema.doc(), discriminator(schema, records), types);
-    }
-
-    /** The records of a choice, without those that repeat a discriminator value. */
-    private List<Node> distinct(Schema schema) {
-        var distinct = new LinkedHashMap<String, Node>();
-        for (var record : records(schema)) {
-            var identity = record.target().identity();
-            var tag = tags.get(identity);
-            var other = distinct.putIfAbsent(tag == null ? identity : tag.value(), record);
-            if (other != null && tag != null) {
-                omissions.add(
-                        schema.node(),
-                        "has %s and %s, which are both called %s; only the first is known"
-                                .formatted(
-                                        other.target().name(),
-                                        record.target().name(),
-                                        tag.value()));
-            }
-        }
-        return List.copyOf(distinct.values());
-    }
-
-    /** The discriminator member; empty if the records are distinguished by their properties. */
-    private String discriminator(Schema schema, List<Node> records) {
-        var members =
-                records.stream()
-                        .map(each -> tags.get(each.target().identity()))
-                        .map(tag -> tag == null ? "" : tag.member())
-                        .distinct()
-                        .toList();
-        if (members.size() > 1 && !schema.node().at("discriminator").exists()) {
-            omissions.add(
-                    schema.node(),
-                    "has records that another choice tells apart by a member, which they lack"
-                            + " here");
-            return "";
-        }
-        return members.getFirst();
+        return new ChoiceType(name, schema.doc(), choices.discriminator(schema, records), types);
     }
 
     private List<Component> components(Schema schema, Scope within) {
         var taken = Names.scope();
         var required = schema.required();
-        var tag = tags.get(schema.node().identity());
+        var discriminator = choices.tagOf(schema).map(Choices.Tag::member);
         var inXml =
                 isXmlUsed ? XmlNames.of(schema.properties()) : Map.<String, Method.Annotation>of();
         var components = new ArrayList<Component>();
         for (var each : first(schema).entrySet()) {
             var wireName = each.getKey();
             var property = each.getValue();
-            if (tag != null && tag.member().equals(wireName)) {
+            if (discriminator.equals(Optional.of(wireName))) {
                 continue;
             }
             var type = withoutRepeats(property, partType(property, within, wireName));
@@ -563,12 +375,12 @@ final class Schemas {
     }
 
     private JavaType plain(Schema schema, Scope scope, String hint) {
-        var choices = schema.choices();
-        if (choices.size() == 1) {
-            return type(choices.getFirst(), scope, hint);
+        var alternatives = schema.choices();
+        if (alternatives.size() == 1) {
+            return type(alternatives.getFirst(), scope, hint);
         }
-        if (!choices.isEmpty()) {
-            return common(schema, choices);
+        if (!alternatives.isEmpty()) {
+            return common(schema, alternatives);
         }
         if (schema.type().isEmpty() && !schema.parts().isEmpty()) {
             return type(schema.parts().getFirst(), scope, hint);
@@ -592,14 +404,14 @@ final class Schemas {
     }
 
     /** The common type of alternatives that are all strings or all numbers; otherwise any JSON. */
-    private JavaType common(Schema schema, List<Node> choices) {
+    private JavaType common(Schema schema, List<Node> alternatives) {
         var types =
-                choices.stream()
+                alternatives.stream()
                         .map(Schema::of)
                         .map(each -> each.type().isEmpty() ? schema.type() : each.type())
                         .collect(Collectors.toSet());
         boolean isPlain =
-                choices.stream().map(Schema::of).allMatch(each -> each.choices().isEmpty());
+                alternatives.stream().map(Schema::of).allMatch(each -> each.choices().isEmpty());
         if (isPlain && types.equals(Set.of("string"))) {
             return JavaType.TEXT;
         }
