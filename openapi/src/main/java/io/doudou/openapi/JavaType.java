@@ -24,6 +24,8 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
 
     static final JavaType TEXT = of("String");
 
+    static final JavaType INPUT_STREAM = imported("java.io.InputStream");
+
     /** Fully qualified, because the document may have a type named {@code Reply}. */
     static final String REPLY = "io.doudou.service.Reply";
 
@@ -66,6 +68,14 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
         var arguments = String.join("", before) + element.text;
         boolean hasParts = isObject || text.endsWith(">") || generic.text.equals("Map");
         return new JavaType(generic.text + "<" + arguments + ">", all, false, hasParts);
+    }
+
+    boolean isList() {
+        return text.startsWith("List<");
+    }
+
+    boolean isListOfScalars() {
+        return isList() && !isObject;
     }
 
     /** Adds constraints to an element type, with canonical names until they are imported. */

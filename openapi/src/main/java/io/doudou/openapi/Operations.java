@@ -266,14 +266,14 @@ final class Operations {
                     return "it has a parameter in '" + in + "'";
                 }
             }
-            if (isList(type) && style.repeatsNameInPath()) {
+            if (type.isListOfScalars() && style.repeatsNameInPath()) {
                 return "a list in the path ("
                         + wireName
                         + ") that repeats its name is not supported";
             }
-            if (isList(type) && isInBrackets(node)) {
+            if (type.isListOfScalars() && isInBrackets(node)) {
                 annotations.add(new Annotation("DeepObject"));
-            } else if (isList(type)) {
+            } else if (type.isListOfScalars()) {
                 annotations.addAll(style.separator());
             } else if (type.isObject() && (!in.equals("query") || !isSpread(node))) {
                 boolean isSeveral = !Set.of("path", "header").contains(in) && style.isExploded();
@@ -291,7 +291,7 @@ final class Operations {
 
         /** An absent list becomes an empty list, never null. */
         private JavaType optional(JavaType type, boolean isRequired) {
-            return isRequired || isList(type) ? type : type.orNull();
+            return isRequired || type.isListOfScalars() ? type : type.orNull();
         }
 
         private JavaType parameterType(Node node, String name) {
@@ -301,11 +301,6 @@ final class Operations {
                 omissions.add(node, "is a text with JSON, which callers write themselves");
             }
             return content.isPresent() ? JavaType.TEXT : texts.of(schema, scope, name);
-        }
-
-        /** Whether the type is a list of scalars. */
-        private boolean isList(JavaType type) {
-            return type.text().startsWith("List<") && !type.isObject();
         }
 
         /** Whether a list is sent as {@code ids[]=1}; services also accept {@code ids=1}. */
@@ -394,7 +389,7 @@ final class Operations {
                         addFields(media, body.at("content").at(media.name()).at("encoding"));
                 case TEXT, BINARY -> {
                     boolean isText = media.kind() == Media.Kind.TEXT;
-                    var type = isText ? JavaType.TEXT : JavaType.imported("java.io.InputStream");
+                    var type = isText ? JavaType.TEXT : JavaType.INPUT_STREAM;
                     var annotation = whole(media, content);
                     var name = Names.freeMember(isText ? "text" : "content", taken);
                     boolean isGiven = isRequired || side == Side.CALLER;
@@ -477,10 +472,9 @@ final class Operations {
         /** A body is named after its type: {@code pet}, {@code users}. */
         private static String bodyName(JavaType type) {
             var text = type.text();
-            boolean isList = text.startsWith("List<");
-            var element = isList ? text.substring(5, text.length() - 1) : text;
+            var element = type.isList() ? text.substring(5, text.length() - 1) : text;
             boolean isDeclared = element.matches("[A-Z]\\w*") && !element.equals("Object");
-            return isDeclared ? Names.member(element) + (isList ? "s" : "") : "body";
+            return isDeclared ? Names.member(element) + (type.isList() ? "s" : "") : "body";
         }
 
         private void addFields(Media media, Node encodings) {
@@ -511,9 +505,9 @@ final class Operations {
                             "is a String with JSON, because it is a part of a multipart form");
                     type = JavaType.TEXT;
                 } else if (type.isObject()
-                        || (isList(type) && isInBrackets(encodings.at(wireName)))) {
+                        || (type.isListOfScalars() && isInBrackets(encodings.at(wireName)))) {
                     annotations.add(new Annotation("DeepObject"));
-                } else if (isList(type) && !Media.isFile(field.getValue())) {
+                } else if (type.isListOfScalars() && !Media.isFile(field.getValue())) {
                     annotations.addAll(new ParameterStyle(encodings.at(wireName)).separator());
                 }
                 boolean isRequired = required.contains(wireName);

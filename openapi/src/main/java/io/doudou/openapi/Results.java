@@ -175,7 +175,7 @@ final class Results {
                     .in("io.doudou.stream.Source");
         }
         annotations.add(new Annotation("Content", media.sentType()));
-        return JavaType.imported("java.io.InputStream");
+        return JavaType.INPUT_STREAM;
     }
 
     /** The success status that a service has to declare; empty for the default. */

@@ -326,7 +326,7 @@ final class Schemas {
     private JavaType withoutRepeats(Node property, JavaType type) {
         boolean isSet =
                 side == Side.SERVER
-                        && type.text().startsWith("List<")
+                        && type.isList()
                         && property.reached()
                                 .map(Schema::limited)
                                 .filter(each -> each.isTrue("uniqueItems"))
@@ -364,9 +364,7 @@ final class Schemas {
     /** The result type of a file; with name, media type and size if exact values were requested. */
     JavaType file() {
         // Fully qualified, because documents have schemas of that name.
-        return isExact
-                ? JavaType.of("io.doudou.service.Download")
-                : JavaType.imported("java.io.InputStream");
+        return isExact ? JavaType.of("io.doudou.service.Download") : JavaType.INPUT_STREAM;
     }
 
     /** The constraints of a value, which only the server checks. */
