@@ -76,9 +76,7 @@ final class MergedRegistry implements Registry {
 
     @Override
     public List<String> list() {
-        var names = new TreeSet<String>();
-        results(Registry::list).forEach(names::addAll);
-        return List.copyOf(names);
+        return List.copyOf(new TreeSet<>(flat(results(Registry::list))));
     }
 
     @Override
@@ -119,13 +117,17 @@ final class MergedRegistry implements Registry {
     private static List<Service> merged(List<List<Service>> results) {
         var versions = new LinkedHashMap<String, Service>();
         var seen = new HashSet<String>();
-        for (var version : results.stream().flatMap(List::stream).toList()) {
+        for (var version : flat(results)) {
             var unseen = version.nodes().stream().filter(node -> seen.add(node.id())).toList();
             if (!unseen.isEmpty()) {
                 versions.merge(version.version(), version.withNodes(unseen), Service::withNodesOf);
             }
         }
         return List.copyOf(versions.values());
+    }
+
+    private static <T> List<T> flat(List<List<T>> results) {
+        return results.stream().flatMap(List::stream).toList();
     }
 
     @Override
@@ -145,16 +147,15 @@ final class MergedRegistry implements Registry {
 
     @Override
     public Roster roster() {
-        var rosters = parts.stream().map(Registry::roster).toList();
         return new Roster() {
             @Override
             public List<Sighting> sightings() {
-                return rosters.stream().flatMap(each -> each.sightings().stream()).toList();
+                return flat(results(part -> part.roster().sightings()));
             }
 
             @Override
             public List<Figure> figures() {
-                return rosters.stream().flatMap(each -> each.figures().stream()).toList();
+                return flat(results(part -> part.roster().figures()));
             }
         };
     }

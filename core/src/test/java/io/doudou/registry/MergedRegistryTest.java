@@ -34,6 +34,21 @@ class MergedRegistryTest {
         }
     }
 
+    @Test
+    void theRegistryViewLeavesOutARegistryWhileItIsDown() {
+        var late = new FixedRegistry(this::address);
+        late.register(Service.of("usersvc", List.of(new Node("own", "http://own", Map.of()))));
+        var early = Registry.fixed(Map.of("usersvc", "http://early"));
+        try (var both = Registry.merged(List.of(late, early))) {
+            var roster = both.roster();
+            assertThat(roster.sightings())
+                    .extracting(Sighting::node)
+                    .containsExactly("http://early");
+            isDown = false;
+            assertThat(roster.sightings()).hasSize(3);
+        }
+    }
+
     private static List<String> ids(Watch watch) throws InterruptedException {
         return watch.next().orElseThrow().getFirst().nodes().stream().map(Node::id).toList();
     }
