@@ -8,10 +8,8 @@ import io.doudou.fault.Problems;
 import io.doudou.registry.Service;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -26,7 +24,7 @@ import java.util.SequencedMap;
  */
 final class Catalogs {
 
-    /** The size limit of the user state that this node sends; further catalogs are left out. */
+    /** The size limit of the user state that this node sends; further catalogs take turns. */
     static final int STATE_BYTES_MAX = 256 * 1024;
 
     static final int CATALOGS_MAX = 1024;
@@ -37,7 +35,8 @@ final class Catalogs {
     /** Addresses are always included, because the reader may not know the member yet. */
     private static final JsonCodec<List<Service>> SERVICES = new OfferJson("").codec();
 
-    private final Map<String, Catalog> byMember = new HashMap<>();
+    /** In the order of their next turn in the user state. */
+    private final SequencedMap<String, Catalog> byMember = new LinkedHashMap<>();
 
     /** Catalogs of members that are not present, oldest first: they may be about to join. */
     private final SequencedMap<String, Catalog> early = new LinkedHashMap<>();
@@ -93,16 +92,23 @@ final class Catalogs {
         return byMember.remove(member) != null;
     }
 
-    /** The user state of this node for an exchange, its own catalog first. */
+    /**
+     * The user state of this node for an exchange, its own catalog first. When the others do not
+     * all fit, the next state continues where this one ends.
+     */
     byte[] state(String self) {
         var parts = new ArrayList<Catalog>();
-        int bytes = 0;
+        int room = STATE_BYTES_MAX - 1;
         for (var catalog : ordered(self)) {
-            bytes += JsonWriter.write(codec(), catalog).length + 1;
-            if (bytes > STATE_BYTES_MAX) {
+            int bytes = JsonWriter.write(codec(), catalog).length + 1;
+            if (bytes <= room) {
+                parts.add(catalog);
+                room -= bytes;
+            } else if (!parts.isEmpty() && !parts.getLast().member.equals(self)) {
                 break;
             }
-            parts.add(catalog);
+            // Also one that can never fit, or it would hold back those behind it.
+            byMember.putLast(catalog.member, catalog);
         }
         return parts.isEmpty() ? new byte[0] : JsonWriter.write(listCodec(), parts);
     }

@@ -170,6 +170,24 @@ class TwoMembersTest {
     }
 
     @Test
+    void catalogsThatDoNotFitIntoOneStateTakeTurns() {
+        var catalogs = new Catalogs();
+        catalogs.put("huge", 1, servicesOf(Catalogs.STATE_BYTES_MAX));
+        for (var member : List.of("a", "self", "b", "c")) {
+            catalogs.put(member, 1, servicesOf(Catalogs.STATE_BYTES_MAX * 3 / 10));
+        }
+
+        assertThat(members(Bytes.of(catalogs.state("self")))).containsExactly("self", "a", "b");
+        assertThat(members(Bytes.of(catalogs.state("self")))).containsExactly("self", "c");
+        // A member whose own catalog is too large still relays the others.
+        assertThat(members(Bytes.of(catalogs.state("huge")))).containsExactly("a", "b", "self");
+    }
+
+    private static List<Service> servicesOf(int bytes) {
+        return List.of(Service.of("s".repeat(bytes), List.of(NODE)));
+    }
+
+    @Test
     void aRegistrationWaitsUntilTheMemberHasLeftAndThenRejoins() throws Exception {
         var registry = registry("first", 0, 0, 1);
         var service = Service.of("usersvc", List.of(NODE));
