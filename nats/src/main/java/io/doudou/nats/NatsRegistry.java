@@ -146,21 +146,21 @@ public final class NatsRegistry implements Registry {
 
     /** After a new connection: announces own nodes, and queries followed services again. */
     private synchronized void connected() {
-        if (closed) {
-            return;
-        }
         if (link.generation() > 1) {
             graceEndNanos = ticker.nanos() + GRACE.toNanos();
         }
-        var connection = link.connection();
-        own.values().forEach(each -> announce(connection, ServiceJson.CREATE, each));
+        own.values().forEach(each -> announce(ServiceJson.CREATE, each));
         followed.values().forEach(each -> each.nextNanos = ticker.nanos());
     }
 
-    private void announce(Connection connection, String action, Service service) {
+    /** Sends nothing without a connection: all own nodes are announced on the next one. */
+    private void announce(String action, Service service) {
         var json = ServiceJson.write(action, service);
-        connection.publish(WATCH, responses, json);
-        connection.publish(duplicate(WATCH_OLD).data(json).build());
+        link.ifConnected(
+                connection -> {
+                    connection.publish(WATCH, responses, json);
+                    connection.publish(duplicate(WATCH_OLD).data(json).build());
+                });
     }
 
     private static void ask(Connection connection, String inbox, byte[] query) {
@@ -181,13 +181,9 @@ public final class NatsRegistry implements Registry {
         for (var node : service.nodes()) {
             var announced = MicroForm.of(service, node, "nats");
             own.put(new Key(service.name(), node.id()), announced);
-            ifConnected().ifPresent(there -> announce(there, ServiceJson.CREATE, announced));
+            announce(ServiceJson.CREATE, announced);
         }
         notifyWatches(service.name());
-    }
-
-    private Optional<Connection> ifConnected() {
-        return link.isConnected() ? Optional.of(link.connection()) : Optional.empty();
     }
 
     @Override
@@ -196,7 +192,7 @@ public final class NatsRegistry implements Registry {
         for (var node : service.nodes()) {
             var announced = own.remove(new Key(service.name(), node.id()));
             if (announced != null) {
-                ifConnected().ifPresent(there -> announce(there, ServiceJson.DELETE, announced));
+                announce(ServiceJson.DELETE, announced);
             }
         }
         notifyWatches(service.name());
@@ -428,7 +424,7 @@ public final class NatsRegistry implements Registry {
             if (asked.action().equals(ServiceJson.LIST)
                     || (asked.action().equals(ServiceJson.GET)
                             && asked.service().name().equals(service.name()))) {
-                link.connection().publish(to, responses, MicroJson.write(service));
+                link.ifConnected(there -> there.publish(to, responses, MicroJson.write(service)));
             }
         }
     }
@@ -462,35 +458,31 @@ public final class NatsRegistry implements Registry {
 
     private void run() throws InterruptedException {
         ticker.sleep(TURN);
-        try {
-            turn();
-        } catch (Unreachable away) {
-            LOG.log(Level.DEBUG, "the connection to NATS broke during a query for nodes", away);
+        synchronized (this) {
+            if (!closed) {
+                link.ifConnected(this::turn);
+            }
         }
     }
 
-    private synchronized void turn() {
-        if (closed || !link.isConnected()) {
-            return;
-        }
+    private void turn(Connection connection) {
         var now = ticker.nanos();
         followed.values()
                 .removeIf(each -> each.watches.isEmpty() && now - each.usedNanos >= IDLE.toNanos());
         for (var known : followed.values()) {
             if (now - known.nextNanos >= 0) {
-                refresh(known, now);
+                refresh(connection, known, now);
             }
         }
     }
 
     /** Removes nodes that did not respond to the last query, and sends the next one. */
-    private void refresh(ServiceNodes known, long now) {
+    private void refresh(Connection connection, ServiceNodes known, long now) {
         if (known.isAsked) {
             known.counted(now, refresh, now - graceEndNanos >= 0);
             notifyWatches(known.name);
         }
         if (now - known.nextNanos >= 0) {
-            var connection = link.connection();
             ask(connection, known);
             known.silentHomes()
                     .forEach(home -> connection.publish(home, absences + lastWord(home), NOTHING));
@@ -509,16 +501,7 @@ public final class NatsRegistry implements Registry {
                 return;
             }
             closed = true;
-            ifConnected()
-                    .ifPresent(
-                            there ->
-                                    own.values()
-                                            .forEach(
-                                                    each ->
-                                                            announce(
-                                                                    there,
-                                                                    ServiceJson.DELETE,
-                                                                    each)));
+            own.values().forEach(each -> announce(ServiceJson.DELETE, each));
             followed.values().forEach(each -> each.watches.forEach(SnapshotWatch::end));
             followed.clear();
             own.clear();

@@ -45,6 +45,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -352,6 +353,14 @@ final class ServerConnection implements AutoCloseable {
 
     synchronized boolean isConnected() {
         return connected;
+    }
+
+    /** Runs an action with the connection, if there is one now. Never waits for one. */
+    void ifConnected(Consumer<Connection> action) {
+        var present = isConnected() ? connection : null;
+        if (present != null) {
+            action.accept(present);
+        }
     }
 
     /** Whether the servers can be reached and refuse the login. */

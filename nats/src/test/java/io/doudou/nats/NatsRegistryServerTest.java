@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -103,6 +104,42 @@ class NatsRegistryServerTest {
             assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
                     .isLessThan(Duration.ofSeconds(5));
         }
+    }
+
+    @Test
+    void aQueryJustBeforeAnOutageDoesNotBlockTheRegistry() throws Exception {
+        server = NatsServer.startWithoutStreams();
+        var patient = server.settings().with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMinutes(1));
+        try (var registry = open(patient)) {
+            registry.register(USERS);
+            assertThat(registry.list()).containsExactly("users");
+            var other = Nats.connect(server.url());
+            // The query waits for this monitor until the connection is known to be broken.
+            synchronized (registry) {
+                eventually(
+                        () -> {
+                            other.publish(NatsRegistry.QUERY, "asker", ServiceJson.query("users"));
+                            return isHandlingMessage();
+                        });
+                other.close();
+                server.kill();
+                eventually(
+                        () ->
+                                registry.workers().stream()
+                                        .anyMatch(each -> each.failingSince().isPresent()));
+            }
+            try {
+                eventually(Duration.ofSeconds(20), () -> !isHandlingMessage());
+            } finally {
+                server.begin();
+            }
+        }
+    }
+
+    private static boolean isHandlingMessage() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.toString().contains("NatsRegistry.heard("));
     }
 
     @Test
