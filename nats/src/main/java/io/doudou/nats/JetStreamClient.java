@@ -42,6 +42,7 @@ final class JetStreamClient implements Carrier {
     private static final Duration DEAD_LETTER_WAIT = Duration.ofSeconds(10);
 
     private final ServerConnection link;
+    private final Requests requests;
     private final Streams streams;
     private final NatsOptions.Form form;
     private final Ticker ticker;
@@ -56,6 +57,7 @@ final class JetStreamClient implements Carrier {
             MessageBudget budget) {
         this.budget = budget;
         this.link = link;
+        this.requests = new Requests(link, ticker);
         this.streams = new Streams(link, settings, ticker);
         this.form = settings.get(NatsOptions.FORM);
         this.ticker = ticker;
@@ -100,7 +102,7 @@ final class JetStreamClient implements Carrier {
         }
         try {
             var limit = left.compareTo(CONFIRM_TIMEOUT) < 0 ? left : CONFIRM_TIMEOUT;
-            var stored = new PublishAck(link.request(outgoing, limit));
+            var stored = new PublishAck(requests.send(outgoing, limit));
             assert !stored.getStream().isEmpty();
         } catch (Unreachable noResponders) {
             streams.forget(topic);

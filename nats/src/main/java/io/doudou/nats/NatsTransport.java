@@ -52,6 +52,7 @@ public final class NatsTransport implements Transport {
     private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
 
     private final ServerConnection link;
+    private final Requests requests;
     private final LateNodes lateNodes;
     private final Ticker ticker;
     private final RandomGenerator random;
@@ -70,6 +71,7 @@ public final class NatsTransport implements Transport {
         this.link =
                 ServerConnection.open(
                         settings, PluginOptions.TRANSPORT_ADDRESS, "transport", ticker);
+        this.requests = new Requests(link, ticker);
         this.lateNodes =
                 new LateNodes(() -> !closed && link.isBackFor(LateNodes.RETURN_MAX), ticker);
         this.form = settings.get(NatsOptions.FORM);
@@ -121,7 +123,7 @@ public final class NatsTransport implements Transport {
     /** Whether an address is in use, maybe by another process. */
     private boolean isTaken(String name) {
         try {
-            link.request(
+            requests.send(
                     MessageEncoding.write(name, Message.of(""), Map.of(ASKED, "true")).build(),
                     ASK_LIMIT);
             return true;
@@ -143,7 +145,7 @@ public final class NatsTransport implements Transport {
     }
 
     private io.nats.client.Message request(String address, NatsMessage outgoing, Duration limit) {
-        var response = lateNodes.call(limit, left -> link.request(outgoing, left));
+        var response = lateNodes.call(limit, left -> requests.send(outgoing, left));
         reason(response, REFUSED)
                 .ifPresent(
                         reason -> {

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
-import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Durations;
 import io.doudou.option.Option;
 import io.doudou.option.Setting;
 import io.doudou.option.Settings;
@@ -18,7 +16,6 @@ import io.doudou.time.Ticker;
 import io.nats.client.Connection;
 import io.nats.client.ConnectionListener;
 import io.nats.client.ErrorListener;
-import io.nats.client.JetStreamStatusException;
 import io.nats.client.Message;
 import io.nats.client.MessageHandler;
 import io.nats.client.NUID;
@@ -36,13 +33,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -78,9 +70,6 @@ final class ServerConnection implements AutoCloseable {
     private final Options options;
     private final Workers workers;
     private final Worker connecting;
-
-    /** Requests that wait for a response. They fail at once when the connection breaks. */
-    private final Map<Object, CompletableFuture<Message>> waiting = new ConcurrentHashMap<>();
 
     private final CopyOnWriteArrayList<Runnable> whenConnected = new CopyOnWriteArrayList<>();
     private final CopyOnWriteArrayList<Runnable> whenBroken = new CopyOnWriteArrayList<>();
@@ -213,12 +202,16 @@ final class ServerConnection implements AutoCloseable {
         subscriptions.forEach(each -> each.on(opened));
         connection = opened;
         connected = opened.getStatus() == Connection.Status.CONNECTED;
+        began();
+        return true;
+    }
+
+    private synchronized void began() {
         connecting.recovered();
         lastError = "";
         generation++;
         beganNanos = ticker.nanos();
         notifyAll();
-        return true;
     }
 
     private synchronized void failed(String message) {
@@ -252,10 +245,6 @@ final class ServerConnection implements AutoCloseable {
             connecting.hindered(failure);
             notifyAll();
         }
-        waiting.forEach(
-                (_, request) ->
-                        request.completeExceptionally(
-                                new Unknown("the connection to NATS broke off", null)));
         whenBroken.forEach(Runnable::run);
     }
 
@@ -265,11 +254,7 @@ final class ServerConnection implements AutoCloseable {
                 return;
             }
             connected = true;
-            connecting.recovered();
-            lastError = "";
-            generation++;
-            beganNanos = ticker.nanos();
-            notifyAll();
+            began();
         }
         LOG.log(Level.INFO, "connected to NATS at {0} again", servers);
     }
@@ -500,48 +485,6 @@ final class ServerConnection implements AutoCloseable {
                             + most
                             + ": raise its max_payload");
         }
-    }
-
-    /**
-     * Sends a request and waits for the response.
-     *
-     * @throws Unreachable when there is no connection, or the subject has no subscriber
-     * @throws Unknown when the request may have been processed
-     * @throws Cancelled when the thread is interrupted
-     * @throws IllegalArgumentException when the request is larger than the server allows
-     */
-    Message request(Message request, Duration limit) {
-        var began = ticker.nanos();
-        var over = connection(limit);
-        requireSize(request);
-        var answer = over.requestWithTimeout(request, limit);
-        var key = new Object();
-        waiting.put(key, answer);
-        try {
-            if (!isConnected()) {
-                throw new Unknown("the connection to NATS broke off", null);
-            }
-            var left = limit.toNanos() - (ticker.nanos() - began);
-            return answer.get(left, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | CancellationException late) {
-            throw new Unknown(
-                    request.getSubject() + ": no response within " + Durations.format(limit), late);
-        } catch (ExecutionException failed) {
-            throw failure(request.getSubject(), failed.getCause());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new Cancelled(request.getSubject() + ": interrupted", stopped);
-        } finally {
-            waiting.remove(key);
-            answer.cancel(true);
-        }
-    }
-
-    private static RuntimeException failure(String subject, @Nullable Throwable cause) {
-        if (cause instanceof JetStreamStatusException) {
-            return new Unreachable("nothing listens at " + subject);
-        }
-        return new Unknown(subject + ": the request failed", cause);
     }
 
     /** Closes the connection; pending requests fail. Further calls do nothing. */
