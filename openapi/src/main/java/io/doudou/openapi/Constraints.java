@@ -23,6 +23,9 @@ final class Constraints {
                     "ipv4", "\\d{1,3}(\\.\\d{1,3}){3}",
                     "ipv6", "[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
 
+    /** Includes line breaks without a flag, which the service's own document could not state. */
+    private static final String ANY_TEXT = "[\\s\\S]*";
+
     /** For integers that the document allows to exceed 64 bits. */
     static final Annotation CLAMPED = new Annotation("Clamped");
 
@@ -174,20 +177,23 @@ final class Constraints {
 
     /**
      * A JSON Schema pattern may match a substring; a Java constraint must match the whole string.
+     * Java's {@code $} also matches before a final line break, so the padding after one takes none.
      */
     private static String whole(String pattern) {
-        if (hasAlternatives(pattern)) {
-            return ".*(?:" + pattern + ").*";
+        var signs = pattern.replaceAll("\\\\.", "_").replaceAll("\\[[^]]*]", "_");
+        var rest = signs.contains("$") ? ".*" : ANY_TEXT;
+        if (hasAlternatives(signs)) {
+            return ANY_TEXT + "(?:" + pattern + ")" + rest;
         }
-        return (pattern.startsWith("^") ? "" : ".*")
-                + pattern
-                + (pattern.endsWith("$") ? "" : ".*");
+        var start = signs.startsWith("^") ? "" : ANY_TEXT;
+        return start + pattern + (signs.endsWith("$") ? "" : rest);
     }
 
-    /** Whether a pattern has a bar outside of all groups and character classes. */
-    private static boolean hasAlternatives(String pattern) {
+    /** Whether a pattern without escapes and character classes has a bar outside of all groups. */
+    private static boolean hasAlternatives(String signs) {
         int depth = 0;
-        for (var sign : pattern.replaceAll("\\\\.", "").replaceAll("\\[[^]]*]", "").toCharArray()) {
+        for (int i = 0; i < signs.length(); i++) {
+            var sign = signs.charAt(i);
             if (sign == '|' && depth == 0) {
                 return true;
             }

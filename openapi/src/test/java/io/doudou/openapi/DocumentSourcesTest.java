@@ -158,7 +158,7 @@ class DocumentSourcesTest {
                         "@io.doudou.service.Status(201)\n"
                                 + "    Pet addPet(@Body(also = \"application/xml\") Pet pet);");
         assertThat(served.files().get("Pet.java"))
-                .contains("@Size(max = 40) @Pattern(regexp = \"^[A-Z].*\") String name");
+                .contains("@Size(max = 40) @Pattern(regexp = \"^[A-Z][\\\\s\\\\S]*\") String name");
         var classes = Compiled.of(served.files(), folder);
         assertThat(classes.loadClass("shop.PetServiceRoutes")).isNotNull();
     }

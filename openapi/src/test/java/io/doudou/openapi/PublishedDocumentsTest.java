@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -230,7 +232,26 @@ class PublishedDocumentsTest {
                 """;
 
         assertThat(DocumentSources.toServe(document(PETS + schemas), "").files().get("Pet.java"))
-                .contains("\".*(?:^cat|dog$).*\"", "\"^(cat|dog)[|]$\"");
+                .contains("\"[\\\\s\\\\S]*(?:^cat|dog$).*\"", "\"^(cat|dog)[|]$\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "b, a/b/c, true",
+        "b, a/c, false",
+        "a|b, /b/, true",
+        "^[a$], a/b, true",
+        "b$, a/b, true",
+        "^1\\$, 1$ each, true",
+        "^a$|^b$, a/, false"
+    })
+    void aPatternMayMatchInAnyLine(String pattern, String lines, boolean isValid)
+            throws IOException {
+        var pet = "    Pet: {properties: {a: {type: string, pattern: '" + pattern + "'}}}";
+        var source = DocumentSources.toServe(document(PETS + pet), "").files().get("Pet.java");
+        var regexp = source.replaceAll("(?s).*regexp = \"(.*?)\".*", "$1").translateEscapes();
+
+        assertThat(lines.replace('/', '\n').matches(regexp)).as(regexp).isEqualTo(isValid);
     }
 
     @Test
