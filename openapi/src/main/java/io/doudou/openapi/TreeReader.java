@@ -28,8 +28,13 @@ import java.util.regex.Pattern;
  */
 final class TreeReader {
 
-    /** The maximum nesting depth of JSON; more is an attack or a mistake. */
+    /** The maximum nesting depth; more is an attack or a mistake. */
     private static final int DEPTH_MAX = 500;
+
+    private static final String TOO_DEEP = " is nested more than " + DEPTH_MAX + " levels deep";
+
+    /** Each alias is copied, so a few lines of aliases of aliases could fill the memory. */
+    private static final int ALIASED_VALUES_MAX = 5_000_000;
 
     private static final int ALIASES_MAX = 10_000;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -50,6 +55,7 @@ final class TreeReader {
                     .build();
 
     private final String name;
+    private long valuesLeft;
 
     private TreeReader(String name) {
         this.name = name;
@@ -162,22 +168,33 @@ final class TreeReader {
                         .setMaxAliasesForCollections(ALIASES_MAX)
                         .setCodePointLimit(Math.max(1, text.length()))
                         .build();
+        valuesLeft = (long) text.length() + ALIASED_VALUES_MAX;
         try {
-            return plain(new Load(settings).loadFromString(BLANK.matcher(text).replaceAll("")));
-        } catch (YamlEngineException | StackOverflowError wrong) {
+            return plain(new Load(settings).loadFromString(BLANK.matcher(text).replaceAll("")), 0);
+        } catch (StackOverflowError deep) {
+            // The library recurses, and has no setting for the depth.
+            throw new DocumentProblem(name + TOO_DEEP, deep);
+        } catch (YamlEngineException wrong) {
             throw new DocumentProblem(
                     name + ": this is neither JSON nor YAML: " + wrong.getMessage(), wrong);
         }
     }
 
     /** Converts keys to strings, because status codes are numbers in YAML. */
-    private static @Nullable Object plain(@Nullable Object value) {
+    private @Nullable Object plain(@Nullable Object value, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new DocumentProblem(name + TOO_DEEP);
+        }
+        if (--valuesLeft < 0) {
+            throw new DocumentProblem(
+                    name + ": its aliases expand to more than " + ALIASED_VALUES_MAX + " values");
+        }
         if (value instanceof Map<?, ?> members) {
             var texts = new LinkedHashMap<String, @Nullable Object>();
-            members.forEach((key, member) -> put(texts, String.valueOf(key), plain(member)));
+            members.forEach((key, each) -> put(texts, String.valueOf(key), plain(each, depth + 1)));
             return texts;
         }
-        return value instanceof List<?> elements ? elements(elements) : value;
+        return value instanceof List<?> elements ? elements(elements, depth) : value;
     }
 
     /** The key {@code <<} merges a map, or a list of them, without replacing any member. */
@@ -192,9 +209,9 @@ final class TreeReader {
         }
     }
 
-    private static List<@Nullable Object> elements(List<?> elements) {
+    private List<@Nullable Object> elements(List<?> elements, int depth) {
         var plain = new ArrayList<@Nullable Object>();
-        elements.forEach(each -> plain.add(plain(each)));
+        elements.forEach(each -> plain.add(plain(each, depth + 1)));
         return plain;
     }
 }

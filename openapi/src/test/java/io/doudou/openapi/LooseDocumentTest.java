@@ -3,6 +3,8 @@ package io.doudou.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.service.Upload;
 
 import org.junit.jupiter.api.AutoClose;
@@ -256,5 +258,22 @@ class LooseDocumentTest {
                 .hasMessage(
                         "pets.yaml:2: this is not JSON: Unexpected end-of-input: expected close"
                                 + " marker for Object (start marker at line: 2, column: 10)");
+    }
+
+    @Test
+    void yamlHasLimitsForNestingAndAliases() {
+        var deep = "[".repeat(600) + "]".repeat(600);
+        assertRefused(deep, "nesting depth");
+        assertRefused("a: " + deep, "more than 500 levels");
+        assertRefused("a: &a [*a]", "more than 500 levels");
+        assertRefused("- ".repeat(50_000), "more than 500 levels");
+        var wide = "a: &a [%s]\nb: [%s]".formatted("1,".repeat(2500), "*a ,".repeat(2500));
+        assertRefused(wide, "aliases expand");
+    }
+
+    private static void assertRefused(String yaml, String reason) {
+        assertThatThrownBy(() -> TreeReader.read("pets.yaml", yaml.getBytes(UTF_8)))
+                .isInstanceOf(DocumentProblem.class)
+                .hasMessageContaining(reason);
     }
 }
