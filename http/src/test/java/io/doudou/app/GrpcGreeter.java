@@ -56,7 +56,7 @@ final class GrpcGreeter {
         return greeter.json(call(name), TEXTS).getOrDefault("name", "");
     }
 
-    private static Call call(String name) {
+    static Call call(String name) {
         return Procedures.call("Greeter.Hello", SHAPES)
                 .body("request", TEXTS, Map.of("name", name));
     }

@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import static io.doudou.codec.JsonCodec.TEXTS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +29,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 class HostileGrpcNodeTest {
 
     private static final String JOHN = "00 00000006 0a044a6f686e";
+    private static final String JOHN_IN_GZIP =
+            "1f8b08000000000002036360606060e362f1cacfc80300c49840ec0b000000";
 
     /** The response of the node: the bytes of its body, and its trailers. */
     private record Reply(String hex, String... fields) {}
@@ -69,7 +73,10 @@ class HostileGrpcNodeTest {
 
     /** Status 200 is entry 8 of HPACK's static table (RFC 7541, appendix A). */
     private static void answer(RawNode.Line line, int stream, Reply reply) throws IOException {
-        var head = new byte[] {(byte) 0x88};
+        var head =
+                reply.hex.equals(JOHN_IN_GZIP)
+                        ? RawHttp2.literals(":status", "200", "content-encoding", "gzip")
+                        : new byte[] {(byte) 0x88};
         line.say(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head).bytes());
         var body = HexFormat.of().parseHex(reply.hex.replace(" ", ""));
         var isAll = reply.fields.length == 0;
@@ -111,6 +118,18 @@ class HostileGrpcNodeTest {
     void aCompressedMessageIsMalformed() {
         var packed = JOHN.replaceFirst("00", "01");
         expectMalformed(new Reply(packed, "grpc-status", "0"), "but grpc-encoding is not gzip");
+    }
+
+    @Test
+    void aResponseThatAProxyCompressedKeepsItsTrailers() {
+        var compressed = new Reply(JOHN_IN_GZIP, "grpc-status", "0");
+        replies.add(compressed);
+        try (var all = caller.client("greeter").items(GrpcGreeter.call("John"), TEXTS)) {
+            assertThat(all.next()).isEqualTo(Map.of("name", "John"));
+            assertThat(all.next()).isNull();
+        }
+        replies.add(compressed);
+        assertThat(hello()).isEqualTo("John");
     }
 
     @Test

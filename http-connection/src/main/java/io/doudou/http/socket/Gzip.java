@@ -16,7 +16,7 @@ final class Gzip {
         var coding = response.header("Content-Encoding").orElse("identity");
         return switch (response.content()) {
             case NodeResponse.Whole whole when isGzip(coding) ->
-                    response.with(decompressed(response, whole.bytes(), limits));
+                    response.with(decompressed(response, whole, limits));
             case NodeResponse.Flow flow when isGzip(coding) ->
                     response.with(decompressed(response, flow));
             case NodeResponse.Content _ -> response;
@@ -28,14 +28,14 @@ final class Gzip {
     }
 
     private static NodeResponse.Content decompressed(
-            NodeResponse response, byte[] compressed, ClientLimits limits) {
-        if (compressed.length == 0) {
-            return new NodeResponse.Whole(compressed);
+            NodeResponse response, NodeResponse.Whole whole, ClientLimits limits) {
+        if (whole.bytes().length == 0) {
+            return whole;
         }
-        try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(whole.bytes()))) {
             var bytes = in.readNBytes(limits.answerBytesMax() + 1);
             return bytes.length <= limits.answerBytesMax()
-                    ? new NodeResponse.Whole(bytes)
+                    ? new NodeResponse.Whole(bytes, whole.encoding(), whole.trailers())
                     : new NodeResponse.Cut(
                             new Malformed(
                                     response.node()
@@ -49,7 +49,7 @@ final class Gzip {
     private static NodeResponse.Content decompressed(
             NodeResponse response, NodeResponse.Flow flow) {
         try {
-            return new NodeResponse.Flow(new GZIPInputStream(flow.stream()));
+            return new NodeResponse.Flow(new GZIPInputStream(flow.stream()), flow.received());
         } catch (IOException broken) {
             closeQuietly(flow);
             return new NodeResponse.Cut(new Malformed(response.node() + ": no valid gzip", broken));

@@ -66,6 +66,15 @@ public record NodeResponse(String node, int status, HeaderList headers, Content 
     /** A complete body that says that the node refused the call, whatever the HTTP status was. */
     public record Refused(Fault fault) implements Content {}
 
-    /** A body that still arrives; its receiver closes the stream. */
-    public record Flow(InputStream stream) implements Content {}
+    /**
+     * A body that still arrives; its receiver closes the stream.
+     *
+     * @param received the stream before decompression, which has the trailers
+     */
+    public record Flow(InputStream stream, InputStream received) implements Content {
+
+        public Flow(InputStream stream) {
+            this(stream, stream);
+        }
+    }
 }

@@ -42,7 +42,7 @@ record PostedResponse(NodeResponse response) implements HttpResponse {
     public HeaderList trailers() {
         return switch (response.content()) {
             case NodeResponse.Whole whole -> whole.trailers();
-            case NodeResponse.Flow flow when flow.stream() instanceof ResponseStream stream ->
+            case NodeResponse.Flow flow when flow.received() instanceof ResponseStream stream ->
                     stream.trailers();
             default -> new HeaderList();
         };
