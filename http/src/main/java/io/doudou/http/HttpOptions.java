@@ -52,9 +52,9 @@ public final class HttpOptions {
             Option.text("GDD_HTTP_TLS_CLIENT_TRUST", "");
 
     /**
-     * How often the files of {@link #TLS_CERTIFICATE} and {@link #TLS_KEY} are checked for a
-     * replaced certificate, which new connections then get. A shorter interval picks it up sooner.
-     * 0: never.
+     * How often the files of {@link #TLS_CERTIFICATE}, {@link #TLS_KEY} and {@link
+     * #TLS_CLIENT_TRUST} are checked for changes, which new connections then use. A shorter
+     * interval picks them up sooner. 0: never.
      */
     public static final Option<Duration> TLS_REFRESH =
             Option.duration("GDD_HTTP_TLS_REFRESH", Duration.ofSeconds(10));

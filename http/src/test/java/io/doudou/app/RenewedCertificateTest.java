@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
 import io.doudou.http.NodeKeys;
@@ -22,9 +27,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
+import java.util.HashMap;
 import java.util.Map;
 
 import javax.net.ssl.SSLSocket;
@@ -34,6 +39,10 @@ import javax.net.ssl.SSLSocket;
 class RenewedCertificateTest {
 
     private static final String WATCHER = "io.doudou.http.server.WatchedCertificate";
+    private static final Call CALL = Call.of("GetNothing", "GET", "/nothing");
+    private static final Routes ROUTES =
+            Routes.of("secretsvc", RenewedCertificateTest.class)
+                    .route(Route.of("GetNothing", "GET", "/nothing", r -> Response.noContent()));
 
     @TempDir private static Path folder;
     private static NodeKeys old;
@@ -53,35 +62,49 @@ class RenewedCertificateTest {
                 var server = Application.with(settings(certificate, key)).start()) {
             assertThat(shown(server)).isEqualTo(old.shown());
 
-            Files.copy(renewed.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(renewed.certificate(), certificate, REPLACE_EXISTING);
             log.await("the key is not that of the first certificate");
             assertThat(shown(server)).isEqualTo(old.shown());
 
-            Files.copy(renewed.key(), key, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(renewed.key(), key, REPLACE_EXISTING);
             log.await("was replaced");
             assertThat(shown(server)).isEqualTo(renewed.shown());
         }
     }
 
     @Test
-    void clientsTrustACertificateThatWasAddedToTheirFile() throws Exception {
-        var trust = Files.copy(renewed.certificate(), folder.resolve("trust.pem"));
-        var call = Call.of("GetNothing", "GET", "/nothing");
-        var route = Route.of("GetNothing", "GET", "/nothing", r -> Response.noContent());
-        var routes = Routes.of("secretsvc", RenewedCertificateTest.class).route(route);
-        var own = settings(old.certificate(), old.key());
-        try (var server = Application.with(own).serve(routes).start();
-                var caller =
-                        Local.application(
-                                Map.of(
-                                        "SECRETSVC",
-                                        server.address(),
-                                        "GDD_CLIENT_TRUST",
-                                        trust.toString()))) {
+    void serversTrustACertificateThatWasAddedToTheirFile() throws Exception {
+        var trust = Files.copy(old.certificate(), folder.resolve("clients.pem"));
+        var own = new HashMap<>(old.serving());
+        own.put("GDD_HTTP_TLS_CLIENT_TRUST", trust.toString());
+        own.put("GDD_HTTP_TLS_REFRESH", "20ms");
+        try (var log = new LogLines(WATCHER);
+                var server = Application.with(Local.settings(own)).serve(ROUTES).start();
+                var caller = caller(server, old.certificate())) {
             var client = caller.client("secretsvc");
-            assertThatThrownBy(() -> client.none(call)).isInstanceOf(Unreachable.class);
-            Files.copy(old.certificate(), trust, StandardCopyOption.REPLACE_EXISTING);
-            client.none(call);
+            assertThatThrownBy(() -> client.none(CALL)).isInstanceOf(ServiceException.class);
+
+            Files.move(Files.writeString(folder.resolve("next"), "none"), trust, ATOMIC_MOVE);
+            log.await("GDD_HTTP_TLS_CLIENT_TRUST");
+
+            Files.move(
+                    Files.copy(renewed.certificate(), folder.resolve("next")), trust, ATOMIC_MOVE);
+            log.await("was replaced");
+            client.none(CALL);
+        }
+    }
+
+    /** The new file of trusted certificates is older than the client's key. */
+    @Test
+    void clientsTrustACertificateThatWasAddedToTheirFile() throws Exception {
+        var trust = Files.copy(renewed.certificate(), folder.resolve("trust.pem"), COPY_ATTRIBUTES);
+        var own = settings(old.certificate(), old.key());
+        try (var server = Application.with(own).serve(ROUTES).start();
+                var caller = caller(server, trust)) {
+            var client = caller.client("secretsvc");
+            assertThatThrownBy(() -> client.none(CALL)).isInstanceOf(Unreachable.class);
+            Files.copy(old.certificate(), trust, REPLACE_EXISTING, COPY_ATTRIBUTES);
+            client.none(CALL);
         }
     }
 
@@ -94,6 +117,16 @@ class RenewedCertificateTest {
                     .withMessageContaining("GDD_HTTP_TLS_KEY")
                     .withMessageContaining("the key is not that of the first certificate");
         }
+    }
+
+    /** A client that shows the renewed certificate to servers that ask for one. */
+    private static Application caller(Application server, Path trust) {
+        return Local.application(
+                Map.of(
+                        "SECRETSVC", server.address(),
+                        "GDD_CLIENT_TRUST", trust.toString(),
+                        "GDD_CLIENT_TLS_CERTIFICATE", renewed.certificate().toString(),
+                        "GDD_CLIENT_TLS_KEY", renewed.key().toString()));
     }
 
     private static Settings settings(Path certificate, Path key) {

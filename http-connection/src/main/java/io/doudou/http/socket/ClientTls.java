@@ -48,7 +48,7 @@ public final class ClientTls {
     // Guarded by this. Built lazily and when a file was replaced, because reading certificates is
     // slow.
     private @Nullable SslContext context;
-    private FileTime writtenAt = NEVER;
+    private List<FileTime> writtenAt = List.of();
 
     /**
      * @param trustedCertificates a PEM file; without one, the certificates that the JDK trusts
@@ -67,7 +67,7 @@ public final class ClientTls {
      * @throws IOException naming the option, when the certificates cannot be used
      */
     synchronized SslContext context() throws IOException {
-        var now = writtenAt();
+        var now = List.of(writtenAt(trustedCertificates), writtenAt(certificate), writtenAt(key));
         var known = context;
         if (known != null && now.equals(writtenAt)) {
             return known;
@@ -85,16 +85,6 @@ public final class ClientTls {
         }
         context = known;
         return known;
-    }
-
-    /** When the newest of the files was written. */
-    private FileTime writtenAt() {
-        var newest = NEVER;
-        for (var file : List.of(trustedCertificates, certificate, key)) {
-            var written = writtenAt(file);
-            newest = written.compareTo(newest) > 0 ? written : newest;
-        }
-        return newest;
     }
 
     private static FileTime writtenAt(NamedFile file) {

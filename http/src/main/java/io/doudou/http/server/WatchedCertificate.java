@@ -1,5 +1,7 @@
 package io.doudou.http.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.doudou.http.HttpOptions;
 import io.doudou.option.Settings;
 import io.netty.handler.ssl.SslContext;
@@ -9,12 +11,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificate of a server and its key, read again when their files are replaced, as certbot and
- * cert-manager do every few weeks. New connections get the new certificate. Thread-safe.
+ * The certificate of a server, its key and the CAs of its clients, read again when a file is
+ * replaced, as certbot and cert-manager do. New connections use the new files. Thread-safe.
  */
 final class WatchedCertificate {
 
@@ -28,9 +30,9 @@ final class WatchedCertificate {
     private final String clientTrust;
     private volatile SslContext context;
 
-    // Guarded by this: the contents of both files as last loaded, and as last rejected.
-    private byte[] used;
-    private byte[] wrong = {};
+    // Guarded by this: the contents of the files as last loaded, and as last rejected.
+    private List<String> used;
+    private List<String> wrong = List.of();
     private int seenWrong;
 
     private WatchedCertificate(String certificate, String key, String clientTrust)
@@ -50,24 +52,26 @@ final class WatchedCertificate {
     static Optional<WatchedCertificate> of(Settings settings) {
         var certificate = settings.get(HttpOptions.TLS_CERTIFICATE);
         var key = settings.get(HttpOptions.TLS_KEY);
-        var clientTrust = settings.get(HttpOptions.TLS_CLIENT_TRUST);
+        var trust = settings.get(HttpOptions.TLS_CLIENT_TRUST);
         if (certificate.isEmpty() && key.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new WatchedCertificate(certificate, key, clientTrust));
+            return Optional.of(new WatchedCertificate(certificate, key, trust));
         } catch (Exception wrong) {
-            throw new IllegalArgumentException(problem(certificate, key, wrong), wrong);
+            throw new IllegalArgumentException(problem(certificate, key, trust, wrong), wrong);
         }
     }
 
-    private static String problem(String certificate, String key, Exception wrong) {
-        return "%s is \"%s\" and %s is \"%s\", but both must be PEM files that belong together: %s"
+    private static String problem(String certificate, String key, String trust, Exception wrong) {
+        var third = ", and " + HttpOptions.TLS_CLIENT_TRUST.key() + " must hold PEM certificates";
+        return "%s is \"%s\" and %s is \"%s\", but both must be PEM files that belong together%s: %s"
                 .formatted(
                         HttpOptions.TLS_CERTIFICATE.key(),
                         certificate,
                         HttpOptions.TLS_KEY.key(),
                         key,
+                        trust.isEmpty() ? "" : third,
                         wrong.getMessage());
     }
 
@@ -78,39 +82,34 @@ final class WatchedCertificate {
 
     /** Reloads the files if they were replaced. Blocks. */
     synchronized void refresh() {
-        var now = contentOrNothing();
-        if (Arrays.equals(now, used)) {
+        var now = content();
+        if (now.equals(used)) {
             return;
         }
         try {
             context = Tls.context(certificate, key, clientTrust);
             used = now;
-            LOG.log(Level.INFO, "the TLS certificate was replaced: " + certificate);
+            LOG.log(Level.INFO, "the TLS certificate or client trust was replaced: " + certificate);
         } catch (Exception unusable) {
-            seenWrong = Arrays.equals(now, wrong) ? seenWrong + 1 : 1;
+            seenWrong = now.equals(wrong) ? seenWrong + 1 : 1;
             wrong = now;
             if (seenWrong == SEEN_BEFORE_TOLD) {
-                LOG.log(
-                        Level.WARNING,
-                        "the previous TLS certificate stays in use; "
-                                + problem(certificate, key, unusable));
+                var reason = problem(certificate, key, clientTrust, unusable);
+                LOG.log(Level.WARNING, "the previous TLS certificate stays in use; " + reason);
             }
         }
     }
 
-    private byte[] contentOrNothing() {
-        try {
-            return content();
-        } catch (IOException unreadable) {
-            return new byte[0];
-        }
+    /** The contents of all files; empty for one that is not set or cannot be read. */
+    private List<String> content() {
+        return List.of(content(certificate), content(key), content(clientTrust));
     }
 
-    private byte[] content() throws IOException {
-        var first = Files.readAllBytes(Path.of(certificate));
-        var second = Files.readAllBytes(Path.of(key));
-        var both = Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, both, first.length, second.length);
-        return both;
+    private static String content(String file) {
+        try {
+            return file.isEmpty() ? "" : Files.readString(Path.of(file), ISO_8859_1);
+        } catch (IOException unreadable) {
+            return "";
+        }
     }
 }
