@@ -1,5 +1,7 @@
 package jsonrpc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.codec.JsonParts;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
@@ -48,9 +50,14 @@ final class JsonRpc implements Protocol.Server {
         var answers = new ArrayList<byte[]>();
         var content = request.content();
         try {
-            var isList = new String(content, 0, Math.min(1, content.length)).equals("[");
-            for (var call : isList ? JsonParts.ofList(content) : List.of(content)) {
-                var answer = answer(request, JsonParts.ofObject(call));
+            var isList = new String(content, UTF_8).stripLeading().startsWith("[");
+            var calls = isList ? JsonParts.ofList(content) : List.of(content);
+            if (calls.isEmpty()) {
+                return Documents.reply(List.of(Documents.error(null, NO_CALL, "no calls")), false);
+            }
+            for (var call : calls) {
+                var isNoObject = isList && call[0] != '{';
+                var answer = answer(request, isNoObject ? Map.of() : JsonParts.ofObject(call));
                 if (answer != null) {
                     answers.add(answer);
                 }
@@ -61,7 +68,7 @@ final class JsonRpc implements Protocol.Server {
         }
     }
 
-    /** The response to one call; null for a notification of a known method. */
+    /** The response to one call; null for a notification. */
     private byte @Nullable [] answer(Incoming request, Map<String, byte[]> call) throws Exception {
         var id = call.get("id");
         var method = call.get("method");
@@ -70,7 +77,7 @@ final class JsonRpc implements Protocol.Server {
         }
         var procedure = application.procedure(JsonParts.text(method));
         if (procedure == null || procedure.takesStream() || procedure.givesStream()) {
-            return Documents.error(id, NO_METHOD, "there is no such method");
+            return id == null ? null : Documents.error(id, NO_METHOD, "there is no such method");
         }
         var outcome = procedure.call(request.call(Value.json(argument(call.get("params")))));
         return id == null ? null : document(id, outcome);

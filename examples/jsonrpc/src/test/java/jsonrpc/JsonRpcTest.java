@@ -108,4 +108,17 @@ class JsonRpcTest {
                 .isEqualTo("[{\"jsonrpc\":\"2.0\",\"result\":\"Hello a\",\"id\":1}]");
         assertThat(post(call("\"b\"", "")).statusCode()).isEqualTo(204);
     }
+
+    @Test
+    void aNotificationOfAnUnknownMethodHasNoResponse() throws Exception {
+        assertThat(post("{\"method\":\"Greeter.Nope\"}").statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aBatchMayBeginWithWhiteSpaceAndHaveInvalidCalls() throws Exception {
+        assertThat(post("\n [ " + call("\"a\"", ",\"id\":1") + ", 7]").body())
+                .startsWith("[")
+                .contains("Hello a", "\"code\":-32600");
+        assertThat(post("[]").body()).startsWith("{").contains("\"code\":-32600");
+    }
 }
