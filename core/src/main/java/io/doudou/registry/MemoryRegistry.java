@@ -3,6 +3,7 @@ package io.doudou.registry;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,27 +122,26 @@ final class MemoryRegistry implements Registry {
     }
 
     private void tell(String name) {
-        var snapshot = snapshot(name);
-        for (var watch : watches.getOrDefault(name, Set.of())) {
-            watch.offer(snapshot);
+        var watching = watches.get(name);
+        if (watching != null) {
+            var snapshot = snapshot(name);
+            watching.forEach(watch -> watch.offer(snapshot));
         }
     }
 
     /** The nodes by version; the node that joined last determines the service's metadata. */
     private List<Service> snapshot(String name) {
         var versions = new LinkedHashMap<String, Service>();
+        var nodes = new HashMap<String, List<Node>>();
         for (var each : announced.getOrDefault(name, Map.of()).values()) {
-            if (!each.isOffered()) {
-                continue;
+            if (each.isOffered()) {
+                versions.put(each.service.version(), each.service);
+                nodes.computeIfAbsent(each.service.version(), _ -> new ArrayList<>())
+                        .add(each.node);
             }
-            var nodes = new ArrayList<Node>();
-            var before = versions.get(each.service.version());
-            if (before != null) {
-                nodes.addAll(before.nodes());
-            }
-            nodes.add(each.node);
-            versions.put(each.service.version(), each.service.withNodes(nodes));
         }
+        versions.replaceAll(
+                (version, last) -> last.withNodes(nodes.getOrDefault(version, List.of())));
         return List.copyOf(versions.values());
     }
 
