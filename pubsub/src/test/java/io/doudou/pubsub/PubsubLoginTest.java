@@ -25,6 +25,7 @@ import io.grpc.Status;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +52,9 @@ class PubsubLoginTest {
 
     private static final String TOKEN = "right";
 
+    private static Certificate certificate;
+    private static String key;
+
     @TempDir private Path folder;
     @AutoClose private PubsubServer emulator;
     @AutoClose private TokenProxy proxy;
@@ -59,10 +63,17 @@ class PubsubLoginTest {
 
     private volatile boolean isKnown = true;
 
+    @BeforeAll
+    static void createKeys(@TempDir Path shared) throws Exception {
+        certificate = Certificate.make(shared, "ip:127.0.0.1");
+        var keys = KeyPairGenerator.getInstance("RSA");
+        keys.initialize(2048);
+        key = Base64.getEncoder().encodeToString(keys.generateKeyPair().getPrivate().getEncoded());
+    }
+
     @BeforeEach
     void startServers() throws Exception {
         emulator = PubsubServer.start();
-        var certificate = Certificate.make(folder, "ip:127.0.0.1");
         proxy = new TokenProxy(emulator.settings().get(PubsubOptions.EMULATOR), certificate, TOKEN);
         tokens = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         tokens.createContext("/token", this::giveToken);
@@ -94,12 +105,7 @@ class PubsubLoginTest {
     }
 
     /** Writes the JSON key file of a service account. */
-    private Path account() throws Exception {
-        var keys = KeyPairGenerator.getInstance("RSA");
-        keys.initialize(2048);
-        var key =
-                Base64.getEncoder()
-                        .encodeToString(keys.generateKeyPair().getPrivate().getEncoded());
+    private Path account() throws IOException {
         var json =
                 """
                 {"type": "service_account", "project_id": "doudou", "private_key_id": "1",
