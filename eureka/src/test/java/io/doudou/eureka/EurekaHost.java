@@ -17,6 +17,8 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
+import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.provisioning.UserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
@@ -27,6 +29,11 @@ import java.util.stream.Stream;
 
 /** A real server of Eureka, which runs in this JVM and shows changes at once. */
 final class EurekaHost implements AutoCloseable {
+
+    /** With the fewest rounds, because the server checks the password of each request. */
+    private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4);
+
+    private static final String SECRET = PASSWORDS.encode("secret");
 
     private final String scheme;
     private final int port;
@@ -61,14 +68,19 @@ final class EurekaHost implements AutoCloseable {
         }
 
         @Bean
+        PasswordEncoder passwords() {
+            return PASSWORDS;
+        }
+
+        @Bean
         UserDetailsManager users() {
             return new InMemoryUserDetailsManager(
-                    node("shop"), User.withUsername("guest").password("{noop}secret").build());
+                    node("shop"), User.withUsername("guest").password(SECRET).build());
         }
     }
 
     private static UserDetails node(String name) {
-        return User.withUsername(name).password("{noop}secret").roles("NODE").build();
+        return User.withUsername(name).password(SECRET).roles("NODE").build();
     }
 
     /** Lets a user register, until the server is closed. */

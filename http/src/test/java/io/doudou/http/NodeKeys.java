@@ -27,6 +27,11 @@ public record NodeKeys(Path certificate, Path key, KeyStore store) {
     /** Of the key store that {@link Certificate#make} leaves beside the PEM files. */
     private static final char[] PASSWORD = "changeit".toCharArray();
 
+    static {
+        // Netty passes each server's key through a key store, whose 10,000 rounds take 0.1 s.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    }
+
     private static final class Shared {
         static final NodeKeys KEYS = make();
 
@@ -44,7 +49,7 @@ public record NodeKeys(Path certificate, Path key, KeyStore store) {
         }
     }
 
-    /** The keys for this machine, shared by all tests because creating them takes half a second. */
+    /** The keys for this machine, shared by all tests. */
     public static NodeKeys local() {
         return Shared.KEYS;
     }
