@@ -63,6 +63,7 @@ final class KafkaServer implements AutoCloseable {
             share.coordinator.state.topic.num.partitions=1
             group.initial.rebalance.delay.ms=0
             group.min.session.timeout.ms=1000
+            log.cleaner.dedupe.buffer.size=2097152
             message.max.bytes=2097152
             """;
 
