@@ -8,6 +8,7 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.Trust;
 import io.doudou.testkit.Certificate;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Arrays;
@@ -28,6 +30,16 @@ import java.util.List;
 class PemFilesTest {
 
     @TempDir private static Path folder;
+    private static PrivateKey rsa;
+
+    @BeforeAll
+    static void findPrimesOnce() throws GeneralSecurityException {
+        rsa = key("RSA");
+    }
+
+    private static PrivateKey key(String algorithm) throws GeneralSecurityException {
+        return KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate();
+    }
 
     private static Path file(String text) throws IOException {
         return Files.writeString(Files.createTempFile(folder, "key", ".pem"), text);
@@ -40,8 +52,7 @@ class PemFilesTest {
 
     @Test
     void keysOfAllKindsAreReadAsOpenSslWritesThemToday() throws Exception {
-        for (var algorithm : new String[] {"RSA", "EC", "Ed25519"}) {
-            var key = KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate();
+        for (var key : List.of(rsa, key("EC"), key("Ed25519"))) {
             assertThat(PemFiles.key(file(pem("PRIVATE KEY", key.getEncoded())))).isEqualTo(key);
         }
     }
@@ -65,10 +76,9 @@ class PemFilesTest {
 
     @Test
     void anOldRsaKeyIsRead() throws Exception {
-        var key = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
         // PKCS #8 is a frame of 26 bytes around the older form, when that has 256 to 65535 bytes.
-        var old = Arrays.copyOfRange(key.getEncoded(), 26, key.getEncoded().length);
-        assertThat(PemFiles.key(file(pem("RSA PRIVATE KEY", old)))).isEqualTo(key);
+        var old = Arrays.copyOfRange(rsa.getEncoded(), 26, rsa.getEncoded().length);
+        assertThat(PemFiles.key(file(pem("RSA PRIVATE KEY", old)))).isEqualTo(rsa);
     }
 
     @Test
