@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
 import java.io.File;
@@ -20,8 +22,12 @@ import java.util.function.Predicate;
 import javax.annotation.processing.Processor;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
+import javax.tools.DiagnosticListener;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaCompiler.CompilationTask;
 import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** A folder of sources compiled with the processor, under one of the two compilers. */
@@ -35,9 +41,32 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
         private final JavaCompiler compiler;
         private final List<String> strict;
 
+        /** Shared, because indexing the jars and the JDK takes longer than most compilations. */
+        private final StandardJavaFileManager files;
+
         Compiler(JavaCompiler compiler, String... strict) {
             this.compiler = compiler;
             this.strict = List.of(strict);
+            this.files =
+                    compiler.getStandardFileManager(
+                            problem -> fail(problem.toString()),
+                            Locale.ENGLISH,
+                            StandardCharsets.UTF_8);
+        }
+
+        /** A compilation whose options name its class path, and its output folders if it writes. */
+        CompilationTask task(
+                List<Path> sources,
+                List<String> options,
+                DiagnosticListener<JavaFileObject> listener) {
+            try {
+                // The Eclipse compiler would append to the previous class path.
+                files.setLocation(StandardLocation.CLASS_PATH, List.of());
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+            var units = files.getJavaFileObjectsFromPaths(sources);
+            return compiler.getTask(Writer.nullWriter(), files, listener, options, null, units);
         }
     }
 
@@ -74,26 +103,13 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
             List<String> options,
             Processor processor) {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
-        try (var files =
-                compiler.compiler.getStandardFileManager(
-                        diagnostics, Locale.ENGLISH, StandardCharsets.UTF_8)) {
-            var arguments = new ArrayList<>(compiler.strict);
-            arguments.addAll(List.of("--release", "25", "-d", output.toString()));
-            arguments.addAll(List.of("-s", output.toString(), "-classpath", classPath(output)));
-            arguments.addAll(options);
-            var task =
-                    compiler.compiler.getTask(
-                            Writer.nullWriter(),
-                            files,
-                            diagnostics,
-                            arguments,
-                            null,
-                            files.getJavaFileObjectsFromPaths(sources));
-            task.setProcessors(List.of(processor));
-            task.call();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        var arguments = new ArrayList<>(compiler.strict);
+        arguments.addAll(List.of("--release", "25", "-d", output.toString()));
+        arguments.addAll(List.of("-s", output.toString(), "-classpath", classPath(output)));
+        arguments.addAll(options);
+        var task = compiler.task(sources, arguments, diagnostics);
+        task.setProcessors(List.of(processor));
+        task.call();
         return new Compilation(List.copyOf(diagnostics.getDiagnostics()), output);
     }
 

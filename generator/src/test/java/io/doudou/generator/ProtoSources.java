@@ -15,11 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-
-import javax.tools.ToolProvider;
 
 /** Services of the folder {@code good} as {@code .proto} files. */
 final class ProtoSources {
@@ -64,19 +61,13 @@ final class ProtoSources {
     /** The files for the interfaces of one package, given its field-number files by name. */
     static ProtoFiles of(List<Path> sources, List<String> services, Map<String, String> locks)
             throws IOException {
-        var compiler = ToolProvider.getSystemJavaCompiler();
-        try (var files =
-                compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
-            var path = System.getProperty("java.class.path");
-            var options = List.of("-proc:none", "-classpath", path);
-            var units = files.getJavaFileObjectsFromPaths(sources);
-            var task = (JavacTask) compiler.getTask(null, files, null, options, null, units);
-            task.analyze();
-            var elements = task.getElements();
-            var types = services.stream().map(elements::getTypeElement).toList();
-            return ProtoFiles.of(
-                    elements, types, Map.of(), name -> Optional.ofNullable(locks.get(name)));
-        }
+        var options = List.of("-proc:none", "-classpath", System.getProperty("java.class.path"));
+        var task = (JavacTask) Compilation.Compiler.JAVAC.task(sources, options, _ -> {});
+        task.analyze();
+        var elements = task.getElements();
+        var types = services.stream().map(elements::getTypeElement).toList();
+        return ProtoFiles.of(
+                elements, types, Map.of(), name -> Optional.ofNullable(locks.get(name)));
     }
 
     /** The descriptor that {@code protoc} compiles from a file. Fails even on a warning. */
