@@ -14,6 +14,11 @@
   <name>Doudou command line</name>
   <description>The commands svc, cluster, demo and version.</description>
 
+  <properties>
+    <!-- Each young collection copies a running compilation, so tests take less time with fewer of them. -->
+    <argLine>-Xms700m -Xmn500m</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>

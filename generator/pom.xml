@@ -14,6 +14,11 @@
   <name>Doudou generator</name>
   <description>Annotation processor: a service interface in; routes, client, codecs and OpenAPI documents out.</description>
 
+  <properties>
+    <!-- Each young collection copies a running compilation, so tests take less time with fewer of them. -->
+    <argLine>-Xms700m -Xmn500m</argLine>
+  </properties>
+
   <dependencies>
     <!-- Names and kinds of fields are the same in .proto files and in a running service. -->
     <dependency>
