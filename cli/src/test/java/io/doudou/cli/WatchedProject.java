@@ -72,7 +72,10 @@ final class WatchedProject implements AutoCloseable {
                 new ProjectShell(), folder, "svc", "init", "mock", "--from", document.toString());
         var root = folder.resolve("mock");
         ProjectShell.listLibraries(root);
-        return new WatchedProject(document, builder(root, "svc", "run", "--", "--port", "0"));
+        var builder = builder(root, "svc", "run", "--", "--port", "0");
+        // The service ends before the second JIT stage would pay off.
+        builder.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        return new WatchedProject(document, builder);
     }
 
     /** Starts a source file from its own folder; returns when the program listens. */
@@ -91,7 +94,7 @@ final class WatchedProject implements AutoCloseable {
     /** The command line in a process of its own, without the settings of this one. */
     static ProcessBuilder builder(Path folder, String... words) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = Stream.of(java, "-XX:TieredStopAtLevel=1", "-cp");
+        var command = Stream.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp");
         var program = Stream.of(System.getProperty("java.class.path"), Doudou.class.getName());
         var all = Stream.of(command, program, Stream.of(words)).flatMap(it -> it).toList();
         var builder = new ProcessBuilder(all).directory(folder.toFile()).redirectErrorStream(true);
