@@ -23,6 +23,10 @@ public final class JavaRuntime {
     private static final List<String> SMALL =
             List.of("--strip-debug", "--no-man-pages", "--no-header-files");
 
+    /** Flags for the JVM of jlink, which ends before the second JIT stage would pay off. */
+    private static final List<String> QUICK =
+            List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC");
+
     private final Shell shell;
     private final Terminal terminal;
 
@@ -55,6 +59,7 @@ public final class JavaRuntime {
                     shell.run(
                             Program.in(service.folder(), jlink, "--add-modules", MODULES)
                                     .with(SMALL)
+                                    .with(QUICK)
                                     .with(List.of("--output", service.runtime().toString())));
             if (!outcome.succeeded()) {
                 throw new Failure("jlink failed", outcome.lines());
