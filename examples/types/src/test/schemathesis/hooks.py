@@ -5,6 +5,7 @@ that servers understand though no document promises it: null for what is empty, 
 """
 
 import functools
+import gc
 import json
 import struct
 from datetime import datetime, timedelta
@@ -13,6 +14,9 @@ from urllib.parse import quote
 import jsonschema_rs
 import schemathesis
 from hypothesis import strategies
+
+# By default Python looks for garbage after every 700 new objects, which takes a seventh of a run.
+gc.set_threshold(100_000)
 
 NOW = datetime.now()
 DAY = timedelta(days=1)
