@@ -28,7 +28,7 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
     private static final Predicate<String> CLOCK =
             path -> path.matches(".*/io/doudou/(time/\\w+|app/Launch)\\.java");
 
-    /** The test kit, which starts programs such as servers, but takes its clocks. */
+    /** The test kit, which starts programs such as the JDK's keytool, but takes its clocks. */
     private static final Predicate<String> KIT = MAIN.and(path -> path.startsWith("testkit/"));
 
     /** Words of type names that {@link OldTerm} has standard terms for. */
