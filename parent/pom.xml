@@ -21,6 +21,8 @@
     <doudou.main />
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Further JVM flags for tests, beside those that plugins such as JaCoCo put into argLine. -->
+    <doudou.test.flags />
     <argLine />
   </properties>
 
@@ -113,7 +115,7 @@
             <useModulePath>false</useModulePath>
             <!-- Services write to the console directly, so the test JVM talks to Maven over a socket. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
-            <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow @{argLine}</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${doudou.test.flags} @{argLine}</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -18,8 +18,6 @@
 
   <properties>
     <doudou.main>types.Main</doudou.main>
-    <!-- The tests end before the second JIT stage would pay off. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
 
   <dependencies>
