@@ -194,17 +194,12 @@ public final class Column<T> {
     private void checkLength(String text) {
         int length = text.codePointCount(0, text.length());
         if (size.length() > 0 && length > size.length()) {
-            var start =
-                    text.substring(
-                            0, text.offsetByCodePoints(0, Math.min(length, SHOWN_CHARS_MAX)));
+            int end = text.offsetByCodePoints(0, Math.min(length, SHOWN_CHARS_MAX));
+            var shown = end < text.length() ? text.substring(0, end) + "..." : text;
             throw new ValueRefused(
                     name,
-                    "holds at most %d characters, but got %d: \"%s%s\""
-                            .formatted(
-                                    size.length(),
-                                    length,
-                                    start,
-                                    start.length() < text.length() ? "..." : ""));
+                    "holds at most %d characters, but got %d: \"%s\""
+                            .formatted(size.length(), length, shown));
         }
     }
 

@@ -82,21 +82,22 @@ public abstract class Dao<R, K> {
      * generated keys, but unlike with {@link #insert} not the defaults of non-insertable columns.
      */
     public final List<R> insertAll(List<R> rows) {
-        return database.transaction(
-                () -> {
-                    var inserted = new ArrayList<R>(rows.size());
-                    for (int from = 0; from < rows.size(); ) {
-                        boolean hasKey = generated.isEmpty() || hasKey(rows.get(from));
-                        int to = from + 1;
-                        while (to < Math.min(rows.size(), from + BATCH)
-                                && hasKey == (generated.isEmpty() || hasKey(rows.get(to)))) {
-                            to++;
-                        }
-                        inserted.addAll(insertBatch(rows.subList(from, to), hasKey));
-                        from = to;
-                    }
-                    return inserted;
-                });
+        return database.transaction(() -> insertInBatches(rows));
+    }
+
+    private List<R> insertInBatches(List<R> rows) {
+        var inserted = new ArrayList<R>(rows.size());
+        for (int from = 0; from < rows.size(); ) {
+            boolean hasKey = generated.isEmpty() || hasKey(rows.get(from));
+            int to = from + 1;
+            while (to < Math.min(rows.size(), from + BATCH)
+                    && hasKey == (generated.isEmpty() || hasKey(rows.get(to)))) {
+                to++;
+            }
+            inserted.addAll(insertBatch(rows.subList(from, to), hasKey));
+            from = to;
+        }
+        return inserted;
     }
 
     private List<R> insertBatch(List<R> rows, boolean hasKey) {
@@ -112,16 +113,13 @@ public abstract class Dao<R, K> {
 
     private List<R> insertBatch(List<R> rows, boolean hasKey, int together) {
         var insert = sql.insert(hasKey, together);
+        var dialect = database.dialect();
         return run(
                 connection -> {
                     try (var statement = prepare(connection, insert.sql(), !hasKey)) {
                         var cells =
-                                new BoundCells(
-                                        statement,
-                                        database.dialect(),
-                                        insert.parameters(),
-                                        together);
-                        return !hasKey && database.dialect() == Dialect.SQLITE
+                                new BoundCells(statement, dialect, insert.parameters(), together);
+                        return !hasKey && dialect == Dialect.SQLITE
                                 ? insertEach(rows, statement, cells)
                                 : insertTogether(rows, hasKey, statement, cells);
                     }
@@ -201,16 +199,12 @@ public abstract class Dao<R, K> {
 
     private List<Column<?>> present(R row) {
         var present = new PresentCells();
-        give(row, present);
-        return present.columns();
-    }
-
-    private void give(R row, Cells cells) {
         try {
-            write(row, cells);
+            write(row, present);
         } catch (SQLException impossible) {
             throw new AssertionError("nothing is sent here", impossible);
         }
+        return present.columns();
     }
 
     private Optional<R> update(R row, Statement statement) {
@@ -431,21 +425,13 @@ public abstract class Dao<R, K> {
     }
 
     private Column<?> column(String name) {
-        return columns.stream()
-                .filter(column -> isSame(column.name(), name))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new Fault(
-                                        400,
-                                        "order.unknown",
-                                        "There is no column "
-                                                + name
-                                                + ", only "
-                                                + columns.stream()
-                                                        .map(Column::name)
-                                                        .collect(joining(", "))
-                                                + "."));
+        for (var column : columns) {
+            if (isSame(column.name(), name)) {
+                return column;
+            }
+        }
+        var all = columns.stream().map(Column::name).collect(joining(", "));
+        throw new Fault(400, "order.unknown", "There is no column " + name + ", only " + all + ".");
     }
 
     /** {@code createdAt} and {@code created_at} are the same. */

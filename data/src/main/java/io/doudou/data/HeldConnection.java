@@ -2,9 +2,7 @@ package io.doudou.data;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -25,11 +23,8 @@ final class HeldConnection implements AutoCloseable {
     /** Returns a proxy that behaves like a pooled connection. */
     Connection borrow() {
         var borrowed = new Borrowed(connection);
-        return (Connection)
-                Proxy.newProxyInstance(
-                        HeldConnection.class.getClassLoader(),
-                        new Class<?>[] {Connection.class},
-                        (_, method, arguments) -> borrowed.call(method, arguments));
+        return WatchedConnection.proxy(
+                Connection.class, (_, method, arguments) -> borrowed.call(method, arguments));
     }
 
     /** Rolls back all changes. */
@@ -59,26 +54,17 @@ final class HeldConnection implements AutoCloseable {
                 }
                 case "rollback" -> {
                     if (!isPlain) {
-                        return invoke(method, arguments);
+                        return WatchedConnection.call(connection, method, arguments);
                     }
                     if (begin != null) {
                         connection.rollback(begin);
                     }
                 }
                 default -> {
-                    return invoke(method, arguments);
+                    return WatchedConnection.call(connection, method, arguments);
                 }
             }
             return null;
-        }
-
-        private @Nullable Object invoke(Method method, Object @Nullable [] arguments)
-                throws Throwable {
-            try {
-                return method.invoke(connection, arguments);
-            } catch (InvocationTargetException failure) {
-                throw failure.getCause();
-            }
         }
     }
 }

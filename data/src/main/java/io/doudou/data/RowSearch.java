@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Selects the rows of one table that match a condition: with JDBC alone if the query is {@linkplain
@@ -64,14 +65,9 @@ final class RowSearch<R> {
             return database.reading(
                     () -> database.run(connection -> page(connection, plain, page)));
         }
-        List<R> rows =
-                page.size() == 0
-                        ? List.of()
-                        : database.reading(
-                                () ->
-                                        read(
-                                                query(database.jooq(), where, order)
-                                                        .limit(page.offset(), page.size())));
+        Supplier<List<R>> byJooq =
+                () -> read(query(database.jooq(), where, order).limit(page.offset(), page.size()));
+        List<R> rows = page.size() == 0 ? List.of() : database.reading(byJooq);
         return new PageOf<>(rows, page, isLast(rows, page) ? total(rows, page) : count(where));
     }
 

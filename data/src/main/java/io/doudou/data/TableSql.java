@@ -7,6 +7,7 @@ import io.doudou.data.Column.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Builds the SQL statements of one table, and caches the most common ones. */
 final class TableSql {
@@ -236,10 +237,7 @@ final class TableSql {
 
     private Statement byKey(String start) {
         var keys = columns.stream().filter(each -> each.is(Trait.KEY)).toList();
-        var parameters = new int[keys.size()];
-        for (int i = 0; i < parameters.length; i++) {
-            parameters[i] = i + 1;
-        }
+        var parameters = IntStream.rangeClosed(1, keys.size()).toArray();
         return new Statement(start + condition(keys), parameters);
     }
 

@@ -12,7 +12,7 @@ import io.doudou.data.schema.Tables;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -47,7 +47,7 @@ class ConditionsTest {
                     "``",
                     "a' or 'a'='a");
 
-    private Database database;
+    @AutoClose private Database database;
     private BookDao books;
 
     @Parameter private Dialect dialect;
@@ -63,11 +63,6 @@ class ConditionsTest {
                         Book.of("Emma", "Austen", "9.99"),
                         Book.of("Ivanhoe", "Scott", "7.00"),
                         Book.of("Persuasion", "Austen", "100.00")));
-    }
-
-    @AfterEach
-    void closeDatabase() {
-        database.close();
     }
 
     @Test
@@ -131,15 +126,8 @@ class ConditionsTest {
         assertThat(books.select(both.or(BOOK.PUBLISHED.isNull()))).hasSize(4);
         var now = DSL.currentTimestamp().coerce(BOOK.CREATED_AT);
         assertThat(books.select(BOOK.CREATED_AT.le(now))).hasSize(4);
-        assertThat(
-                        books.page(
-                                        noCondition(),
-                                        Page.of(2, 2),
-                                        BOOK.AUTHOR.desc(),
-                                        BOOK.TITLE.asc())
-                                .items())
-                .extracting(Book::title)
-                .containsExactly("Emma", "Persuasion");
+        var page = books.page(noCondition(), Page.of(2, 2), BOOK.AUTHOR.desc(), BOOK.TITLE.asc());
+        assertThat(page.items()).extracting(Book::title).containsExactly("Emma", "Persuasion");
     }
 
     /** Few values and columns, so that conditions of the same structure come again and again. */
@@ -208,15 +196,11 @@ class ConditionsTest {
             var before = books.select(condition, BOOK.TITLE.asc());
             assertThat(before).hasSize(2);
             assertThat(books.updatePresentWhere(condition, by("Jane Austen"))).isEqualTo(2);
-            assertThat(before)
-                    .allSatisfy(
-                            book ->
-                                    assertThat(books.get(book.id()).orElseThrow())
-                                            .extracting(Book::author, Book::price, Book::version)
-                                            .containsExactly(
-                                                    "Jane Austen",
-                                                    book.price(),
-                                                    book.version() + 1));
+            for (var book : before) {
+                assertThat(books.get(book.id()).orElseThrow())
+                        .extracting(Book::author, Book::price, Book::version)
+                        .containsExactly("Jane Austen", book.price(), book.version() + 1);
+            }
             // The record that was read earlier now has a stale version.
             assertThatExceptionOfType(StaleRow.class)
                     .isThrownBy(() -> books.update(before.getFirst()));

@@ -1,10 +1,12 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.FailuresTest.assertCallersFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.jooq.impl.DSL.noCondition;
 
@@ -15,7 +17,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jooq.Condition;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -51,7 +53,7 @@ class DaoTest {
     /** More nanoseconds than a {@code long} has. */
     private static final Duration LONG = Duration.ofDays(200_000);
 
-    private Database database;
+    @AutoClose private Database database;
     private BookDao books;
 
     @Parameter private Dialect dialect;
@@ -61,11 +63,6 @@ class DaoTest {
         database = Database.at(Databases.create(dialect));
         Tables.update(database, Book.class, Loan.class, Sample.class);
         books = BookDao.of(database);
-    }
-
-    @AfterEach
-    void closeDatabase() {
-        database.close();
     }
 
     @Test
@@ -136,33 +133,28 @@ class DaoTest {
     @Test
     void aTransactionIsDoneAsAWholeOrNotAtAll() {
         var dune = books.insert(Book.of("Dune", "Herbert", "12.50"));
-        assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(
-                        () ->
-                                database.transaction(
-                                        () -> {
-                                            books.delete(dune.id());
-                                            assertThat(books.count(noCondition())).isZero();
-                                            throw new IllegalStateException("changed my mind");
-                                        }));
+        Database.Action<RuntimeException> work =
+                () -> {
+                    books.delete(dune.id());
+                    assertThat(books.count(noCondition())).isZero();
+                    throw new IllegalStateException("changed my mind");
+                };
+        assertThatIllegalStateException().isThrownBy(() -> database.transaction(work));
         assertThat(books.get(dune.id())).contains(dune);
     }
 
     @Test
     void aFailedNestedTransactionRollsBackOnlyItself() {
+        Database.Action<RuntimeException> nested =
+                () -> {
+                    books.insert(Book.of("Emma", "Austen", "1"));
+                    books.insert(Book.of("Dune", "Nobody", "1"));
+                };
         database.transaction(
                 () -> {
                     books.insert(Book.of("Dune", "Herbert", "12.50"));
                     assertThatExceptionOfType(ConstraintViolated.class)
-                            .isThrownBy(
-                                    () ->
-                                            database.transaction(
-                                                    () -> {
-                                                        books.insert(
-                                                                Book.of("Emma", "Austen", "1"));
-                                                        books.insert(
-                                                                Book.of("Dune", "Nobody", "1"));
-                                                    }));
+                            .isThrownBy(() -> database.transaction(nested));
                 });
         assertThat(books.select(noCondition())).extracting(Book::title).containsExactly("Dune");
     }
@@ -341,13 +333,8 @@ class DaoTest {
                 .execute();
         var loans = LoanDao.of(database);
         var tooLong = new Loan(1, 7, 100_000);
-        for (ThrowingCallable work :
-                List.<ThrowingCallable>of(
-                        () -> loans.insert(tooLong), () -> loans.insertAll(List.of(tooLong)))) {
-            assertThatExceptionOfType(StatementRefused.class)
-                    .isThrownBy(work)
-                    .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(400));
-        }
+        assertCallersFault(() -> loans.insert(tooLong));
+        assertCallersFault(() -> loans.insertAll(List.of(tooLong)));
     }
 
     @Test

@@ -66,23 +66,18 @@ class FailuresTest {
                 var database = Database.at(server.newDatabase())) {
             Tables.update(database, Book.class);
             var books = BookDao.of(database);
+            Database.Action<RuntimeException> work =
+                    () -> {
+                        books.insert(Book.of("Dune", "Herbert", "12.50"));
+                        server.kill();
+                        // Later statements and the commit fail too.
+                        for (int i = 0; i < 2; i++) {
+                            assertThatExceptionOfType(DatabaseUnavailable.class)
+                                    .isThrownBy(() -> books.count(noCondition()));
+                        }
+                    };
             assertThatExceptionOfType(DatabaseUnavailable.class)
-                    .isThrownBy(
-                            () ->
-                                    database.transaction(
-                                            () -> {
-                                                books.insert(Book.of("Dune", "Herbert", "12.50"));
-                                                server.kill();
-                                                // Later statements and the commit fail too.
-                                                for (int i = 0; i < 2; i++) {
-                                                    assertThatExceptionOfType(
-                                                                    DatabaseUnavailable.class)
-                                                            .isThrownBy(
-                                                                    () ->
-                                                                            books.count(
-                                                                                    noCondition()));
-                                                }
-                                            }));
+                    .isThrownBy(() -> database.transaction(work));
             server.restart();
             assertThat(books.select(noCondition())).isEmpty();
 
@@ -173,12 +168,8 @@ class FailuresTest {
         try (var database = Database.at(Databases.create(Dialect.POSTGRES))) {
             var sql = database.jooq();
             sql.execute("create table account (balance int)");
-            assertThatExceptionOfType(OutcomeUnknown.class)
-                    .isThrownBy(
-                            () ->
-                                    sql.execute(
-                                            "insert into account select 1 from"
-                                                    + " pg_terminate_backend(pg_backend_pid())"));
+            var change = "insert into account select 1 from pg_terminate_backend(pg_backend_pid())";
+            assertThatExceptionOfType(OutcomeUnknown.class).isThrownBy(() -> sql.execute(change));
             assertThat(sql.fetchValue("select count(*) from account")).isEqualTo(0L);
         }
     }
@@ -194,15 +185,9 @@ class FailuresTest {
             words.insert(street);
             assertThat(words.select(WordTable.WORD.TWO_WORDS.eq("\u00e9"))).containsExactly(street);
             var book = "\ud83d\udcd6";
-            for (ThrowingCallable work :
-                    List.<ThrowingCallable>of(
-                            () -> words.insert(new Word("book", book, null, 1)),
-                            () -> words.select(WordTable.WORD.TWO_WORDS.eq(book)),
-                            () -> words.select(words.containing(book)))) {
-                assertThatExceptionOfType(StatementRefused.class)
-                        .isThrownBy(work)
-                        .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(400));
-            }
+            assertCallersFault(() -> words.insert(new Word("book", book, null, 1)));
+            assertCallersFault(() -> words.select(WordTable.WORD.TWO_WORDS.eq(book)));
+            assertCallersFault(() -> words.select(words.containing(book)));
         }
     }
 
@@ -217,9 +202,14 @@ class FailuresTest {
                                     ? "alter table \"Order\" alter \"Two Words\" enum('a', 'b')"
                                     : "alter table `Order` modify `Two Words` enum('a', 'b')");
             var words = WordDao.of(database);
-            assertThatExceptionOfType(StatementRefused.class)
-                    .isThrownBy(() -> words.insert(new Word("a", "c", null, 1)))
-                    .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(400));
+            assertCallersFault(() -> words.insert(new Word("a", "c", null, 1)));
         }
+    }
+
+    /** Asserts that the database refuses a statement, and that a service responds with 400. */
+    static void assertCallersFault(ThrowingCallable work) {
+        assertThatExceptionOfType(StatementRefused.class)
+                .isThrownBy(work)
+                .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(400));
     }
 }

@@ -1,9 +1,9 @@
 package io.doudou.data;
 
+import static io.doudou.data.FailuresTest.assertCallersFault;
 import static io.doudou.data.MachineTable.MACHINE;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.doudou.data.schema.Tables;
 
@@ -30,9 +30,7 @@ class NativeTypesTest {
                     .containsExactly(full);
             assertThat(machines.select(MACHINE.ADDRESS.isNull())).containsExactly(empty);
             var unknown = new Machine(3, null, null, null, "nowhere", null);
-            assertThatExceptionOfType(StatementRefused.class)
-                    .isThrownBy(() -> machines.insert(unknown))
-                    .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(400));
+            assertCallersFault(() -> machines.insert(unknown));
         }
     }
 }

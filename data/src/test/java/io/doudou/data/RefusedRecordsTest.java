@@ -59,23 +59,14 @@ class RefusedRecordsTest {
     private List<String> errors(String type) throws IOException {
         var name = type.replaceAll("(?s).*?(?:record|class) (\\w+).*", "$1");
         var source =
-                new SimpleJavaFileObject(
+                SimpleJavaFileObject.forSource(
                         URI.create("string:///sample/" + name + ".java"),
-                        JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreErrors) {
-                        return "package sample;\nimport jakarta.persistence.*;\n" + type;
-                    }
-                };
+                        "package sample;\nimport jakarta.persistence.*;\n" + type);
         var found = new DiagnosticCollector<JavaFileObject>();
         var javac = ToolProvider.getSystemJavaCompiler();
         try (var files = javac.getStandardFileManager(found, Locale.ENGLISH, null)) {
-            var options =
-                    List.of(
-                            "-d",
-                            output.toString(),
-                            "-classpath",
-                            System.getProperty("java.class.path"));
+            var classPath = System.getProperty("java.class.path");
+            var options = List.of("-d", output.toString(), "-classpath", classPath);
             var task =
                     javac.getTask(
                             Writer.nullWriter(), files, found, options, null, List.of(source));

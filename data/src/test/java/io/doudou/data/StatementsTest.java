@@ -7,6 +7,7 @@ import static org.jooq.impl.DSL.noCondition;
 import io.doudou.call.SpanRecorder;
 import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,9 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
@@ -57,12 +56,14 @@ class StatementsTest {
     }
 
     private static List<String> logged(Settings settings) {
-        var lines = new Lines();
         try (var database = Database.of(settings)) {
             Tables.update(database, Book.class);
-            lines.take(() -> useBooks(database));
+            try (var log = new LogLines(StatementLog.class)) {
+                LOG.setLevel(Level.INFO);
+                useBooks(database);
+                return log.records().stream().map(new SimpleFormatter()::formatMessage).toList();
+            }
         }
-        return lines.all;
     }
 
     private static void useBooks(Database database) {
@@ -124,19 +125,15 @@ class StatementsTest {
         try (var database = Database.at(Databases.create(dialect))) {
             Tables.update(database, Book.class);
             var books = BookDao.of(database);
+            var terms = Transaction.PLAIN.within(Duration.ofMillis(300));
+            Database.Action<RuntimeException> work =
+                    () -> {
+                        books.insert(Book.of("Dune", "Herbert", "12.50"));
+                        database.jdbc(each -> each.createStatement().execute(endless(dialect)));
+                    };
+
             assertThatExceptionOfType(TransactionTimedOut.class)
-                    .isThrownBy(
-                            () ->
-                                    database.transaction(
-                                            Transaction.PLAIN.within(Duration.ofMillis(300)),
-                                            () -> {
-                                                books.insert(Book.of("Dune", "Herbert", "12.50"));
-                                                database.jdbc(
-                                                        connection ->
-                                                                connection
-                                                                        .createStatement()
-                                                                        .execute(endless(dialect)));
-                                            }))
+                    .isThrownBy(() -> database.transaction(terms, work))
                     .withMessageContaining("300 ms");
             assertThat(books.count(noCondition())).isZero();
             database.transaction(
@@ -181,31 +178,5 @@ class StatementsTest {
     private static void fail(Database database, List<String> done) {
         database.afterCommit(() -> done.add("undone"));
         throw new IllegalStateException("changed my mind");
-    }
-
-    /** Collects log lines. */
-    private static final class Lines extends Handler {
-        private final List<String> all = new ArrayList<>();
-
-        void take(Runnable work) {
-            LOG.addHandler(this);
-            LOG.setLevel(Level.INFO);
-            try {
-                work.run();
-            } finally {
-                LOG.removeHandler(this);
-            }
-        }
-
-        @Override
-        public synchronized void publish(LogRecord line) {
-            all.add(new SimpleFormatter().formatMessage(line));
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
     }
 }

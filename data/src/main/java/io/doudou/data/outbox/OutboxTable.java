@@ -114,20 +114,11 @@ final class OutboxTable {
 
     private boolean isThere() {
         try {
-            count("select count(*) from [doudou_outbox] where [id] < 0");
+            query("select count(*) from [doudou_outbox] where [id] < 0", ResultSet::next);
             return true;
         } catch (StatementRefused missing) {
             return false;
         }
-    }
-
-    private long count(String sql) {
-        return query(
-                sql,
-                row -> {
-                    row.next();
-                    return row.getLong(1);
-                });
     }
 
     /** Adds an event, in the current transaction if there is one. */
@@ -295,17 +286,13 @@ final class OutboxTable {
                 select [id], [topic], [event_key], [failure] from [doudou_outbox]
                 where [attempts] > 0 order by [id] limit 1\
                 """,
-                row ->
-                        row.next()
-                                ? new StoredEvent(
-                                                row.getLong(1),
-                                                row.getString(2),
-                                                row.getString(3),
-                                                new byte[0],
-                                                1)
-                                        + ": "
-                                        + row.getString(4)
-                                : "");
+                row -> row.next() ? failure(row) : "");
+    }
+
+    private static String failure(ResultSet row) throws SQLException {
+        var event =
+                new StoredEvent(row.getLong(1), row.getString(2), row.getString(3), new byte[0], 1);
+        return event + ": " + row.getString(4);
     }
 
     private void execute(String sql, Object... parameters) {

@@ -4,7 +4,6 @@ import io.doudou.data.Dialect;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -52,21 +51,18 @@ public final class Describer {
 
     private static RecordDescription record(
             TableDefinition table, List<RecordDescription.Column> columns) {
-        var references =
-                table.foreignKeys().stream()
-                        // A component refers to one column.
-                        .filter(key -> key.columns().size() == 1)
-                        .map(
-                                key ->
-                                        new RecordDescription.Reference(
-                                                key.name(),
-                                                key.columns().getFirst(),
-                                                key.table(),
-                                                key.referenced().getFirst(),
-                                                key.onDelete().isEmpty()
-                                                        ? ""
-                                                        : "on delete " + key.onDelete()))
-                        .toList();
+        var references = new ArrayList<RecordDescription.Reference>();
+        for (var key : table.foreignKeys()) {
+            // A component refers to one column.
+            if (key.columns().size() == 1) {
+                var column = key.columns().getFirst();
+                var referenced = key.referenced().getFirst();
+                var options = key.onDelete().isEmpty() ? "" : "on delete " + key.onDelete();
+                references.add(
+                        new RecordDescription.Reference(
+                                key.name(), column, key.table(), referenced, options));
+            }
+        }
         var indexes = table.indexes().stream().filter(index -> !index.columns().isEmpty()).toList();
         return new RecordDescription(
                 "", table.name(), table.comment(), columns, indexes, references, table.checks());
@@ -122,12 +118,7 @@ public final class Describer {
     }
 
     private static int[] numbers(String text) {
-        return text.matches("[\\d, ]+")
-                ? Arrays.stream(text.split(",", -1))
-                        .map(String::strip)
-                        .mapToInt(Integer::parseInt)
-                        .toArray()
-                : new int[0];
+        return text.matches("[\\d, ]+") ? TypeChange.numbers(text) : new int[0];
     }
 
     private String kind(String type, int[] sizes, boolean isUnsigned) {

@@ -87,10 +87,8 @@ public final class Planner {
             var old = oldName(wanted.name());
             found = old.isEmpty() ? found : catalog.read(old);
             if (found.isPresent()) {
-                renames.add(
-                        Change.of(
-                                "rename the table " + old + " to " + wanted.name(),
-                                ddl.renameTable(old, wanted.name())));
+                var words = "rename the table " + old + " to " + wanted.name();
+                renames.add(Change.of(words, ddl.renameTable(old, wanted.name())));
             }
         }
         if (found.isPresent()) {
@@ -118,25 +116,16 @@ public final class Planner {
     }
 
     private void addIndex(TableDefinition wanted, IndexDefinition index) {
-        changes.add(
-                Change.of(
-                        "create the index %s on %s (%s)"
-                                .formatted(
-                                        index.name(),
-                                        wanted.name(),
-                                        String.join(", ", index.columns())),
-                        ddl.createIndex(wanted.name(), index)));
+        var columns = String.join(", ", index.columns());
+        var words =
+                "create the index %s on %s (%s)".formatted(index.name(), wanted.name(), columns);
+        changes.add(Change.of(words, ddl.createIndex(wanted.name(), index)));
     }
 
     private void addForeignKey(TableDefinition wanted, ForeignKeyDefinition key) {
-        references.add(
-                Change.of(
-                        "let %s.%s refer to %s"
-                                .formatted(
-                                        wanted.name(),
-                                        String.join(", ", key.columns()),
-                                        key.table()),
-                        ddl.addForeignKey(wanted.name(), key)));
+        var columns = String.join(", ", key.columns());
+        var words = "let %s.%s refer to %s".formatted(wanted.name(), columns, key.table());
+        references.add(Change.of(words, ddl.addForeignKey(wanted.name(), key)));
     }
 
     /** Plans the renames of a table's columns, and returns the renamed definition. */
@@ -148,11 +137,15 @@ public final class Planner {
                 columns.add(column);
             } else {
                 columns.add(column.named(other));
-                renames.add(
-                        Change.of(
-                                "rename the column %s of %s to %s"
-                                        .formatted(column.name(), wanted.name(), other),
-                                ddl.renameColumn(wanted.name(), column.name(), other)));
+                var words =
+                        "rename the column "
+                                + column.name()
+                                + " of "
+                                + wanted.name()
+                                + " to "
+                                + other;
+                var sql = ddl.renameColumn(wanted.name(), column.name(), other);
+                renames.add(Change.of(words, sql));
             }
         }
         return new TableDefinition(
@@ -170,12 +163,11 @@ public final class Planner {
         var found = renamed(stored, wanted);
         var sketch = new TemporaryTables(catalog).of(wanted);
         if (!String.join(",", found.key()).equalsIgnoreCase(String.join(",", wanted.key()))) {
+            var is = String.join(", ", found.key());
+            var be = String.join(", ", wanted.key());
             obstacles.add(
                     "the primary key of %s is (%s), and the record says (%s): change it by hand"
-                            .formatted(
-                                    wanted.name(),
-                                    String.join(", ", found.key()),
-                                    String.join(", ", wanted.key())));
+                            .formatted(wanted.name(), is, be));
         }
         if (catalog instanceof SqliteCatalog sqlite && needsRebuild(found, sketch)) {
             boolean getsReference = referenced.stream().anyMatch(wanted.name()::equalsIgnoreCase);
@@ -186,10 +178,8 @@ public final class Planner {
             change(found, column, sketch.column(column.name()).orElseThrow());
         }
         if (hasComments() && !found.comment().equals(wanted.comment())) {
-            changes.add(
-                    Change.of(
-                            "change the comment of " + wanted.name(),
-                            ddl.commentOnTable(wanted.name(), wanted.comment())));
+            var words = "change the comment of " + wanted.name();
+            changes.add(Change.of(words, ddl.commentOnTable(wanted.name(), wanted.comment())));
         }
         changeIndexes(found, wanted);
         changeForeignKeys(found, wanted);
@@ -223,10 +213,8 @@ public final class Planner {
 
     private void addColumn(TableDefinition found, ColumnDefinition column) {
         if (hasValue(found, column)) {
-            changes.add(
-                    new Change(
-                            "add the column " + column.name() + " to " + found.name(),
-                            ddl.addColumn(found.name(), column)));
+            var words = "add the column " + column.name() + " to " + found.name();
+            changes.add(new Change(words, ddl.addColumn(found.name(), column)));
         }
     }
 
@@ -305,23 +293,19 @@ public final class Planner {
     }
 
     private void dropIndex(List<Change> to, TableDefinition table, IndexDefinition index) {
-        to.add(
-                Change.of(
-                        "drop the index " + index.name() + " of " + table.name(),
-                        ddl.dropIndex(table.name(), index)));
+        var words = "drop the index " + index.name() + " of " + table.name();
+        to.add(Change.of(words, ddl.dropIndex(table.name(), index)));
     }
 
     private void changeForeignKeys(TableDefinition found, TableDefinition wanted) {
         for (var key : wanted.foreignKeys()) {
             if (found.foreignKeys().stream().noneMatch(key::demandsTheSame)) {
-                found.foreignKeys().stream()
-                        .filter(old -> old.columns().equals(key.columns()))
-                        .forEach(
-                                old ->
-                                        references.add(
-                                                Change.of(
-                                                        "drop the foreign key " + old.name(),
-                                                        ddl.dropForeignKey(found.name(), old))));
+                for (var old : found.foreignKeys()) {
+                    if (old.columns().equals(key.columns())) {
+                        var words = "drop the foreign key " + old.name();
+                        references.add(Change.of(words, ddl.dropForeignKey(found.name(), old)));
+                    }
+                }
                 addForeignKey(wanted, key);
             }
         }
@@ -342,16 +326,12 @@ public final class Planner {
                             .filter(each -> each.name().equalsIgnoreCase(check.name()))
                             .findFirst();
             if (old.isPresent() && !old.get().condition().equals(condition)) {
-                changes.add(
-                        Change.of(
-                                "drop the check " + check.name(),
-                                ddl.dropCheck(found.name(), old.get())));
+                var words = "drop the check " + check.name();
+                changes.add(Change.of(words, ddl.dropCheck(found.name(), old.get())));
             }
             if (old.isEmpty() || !old.get().condition().equals(condition)) {
-                changes.add(
-                        Change.of(
-                                "check that in %s %s".formatted(wanted.name(), check.condition()),
-                                ddl.addCheck(wanted.name(), check)));
+                var words = "check that in " + wanted.name() + " " + check.condition();
+                changes.add(Change.of(words, ddl.addCheck(wanted.name(), check)));
             }
         }
         leaveOrDrop(
@@ -362,32 +342,23 @@ public final class Planner {
     }
 
     private void dropColumns(TableDefinition found, TableDefinition wanted) {
+        var of = " of " + found.name();
         leaveOrDrop(
                 found.columns(),
                 old -> wanted.column(old.name()).isPresent(),
-                old ->
-                        "drop the column "
-                                + old.name()
-                                + " of "
-                                + found.name()
-                                + hint(found, wanted, old),
+                old -> "drop the column " + old.name() + of + hint(found, wanted, old),
                 old -> ddl.dropColumn(found.name(), old.name()));
     }
 
     /** Suggests {@code --rename}, because a rename looks like a dropped and an added column. */
     private static String hint(
             TableDefinition found, TableDefinition wanted, ColumnDefinition old) {
+        var rename = "--rename " + wanted.name() + "." + old.name();
         return wanted.columns().stream()
-                .filter(column -> found.column(column.name()).isEmpty())
+                .map(ColumnDefinition::name)
+                .filter(name -> found.column(name).isEmpty())
                 .findFirst()
-                .map(
-                        column ->
-                                "; if its new name is %s: --rename %s.%s:%s"
-                                        .formatted(
-                                                column.name(),
-                                                wanted.name(),
-                                                old.name(),
-                                                column.name()))
+                .map(name -> "; if its new name is " + name + ": " + rename + ":" + name)
                 .orElse("");
     }
 
@@ -443,10 +414,8 @@ public final class Planner {
                 || !target.checks().equals(wanted.checks())) {
             rebuiltWithUndeclared.add(wanted.name());
         }
-        changes.add(
-                new Change(
-                        "rebuild the table " + wanted.name() + " with changed columns",
-                        rebuild.sql(found, target)));
+        var words = "rebuild the table " + wanted.name() + " with changed columns";
+        changes.add(new Change(words, rebuild.sql(found, target)));
     }
 
     /** The wanted table and, unless dropping is allowed, the parts that only the found one has. */

@@ -24,16 +24,15 @@ record ReferenceRow(String key, String column, String table, String referenced, 
     static List<ForeignKeyDefinition> foreignKeys(List<ReferenceRow> rows) {
         var byName = new LinkedHashMap<String, List<ReferenceRow>>();
         rows.forEach(row -> byName.computeIfAbsent(row.key(), _ -> new ArrayList<>()).add(row));
-        return byName.values().stream()
-                .map(
-                        same ->
-                                new ForeignKeyDefinition(
-                                        same.getFirst().key(),
-                                        same.stream().map(ReferenceRow::column).toList(),
-                                        same.getFirst().table(),
-                                        same.stream().map(ReferenceRow::referenced).toList(),
-                                        rule(same.getFirst().onDelete())))
-                .toList();
+        return byName.values().stream().map(ReferenceRow::foreignKey).toList();
+    }
+
+    private static ForeignKeyDefinition foreignKey(List<ReferenceRow> rows) {
+        var first = rows.getFirst();
+        var columns = rows.stream().map(ReferenceRow::column).toList();
+        var referenced = rows.stream().map(ReferenceRow::referenced).toList();
+        return new ForeignKeyDefinition(
+                first.key(), columns, first.table(), referenced, rule(first.onDelete()));
     }
 
     /** Both names of the default action, which rejects the delete, map to empty. */

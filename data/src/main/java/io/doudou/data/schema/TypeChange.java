@@ -83,7 +83,8 @@ final class TypeChange {
         return scale < oldScale || wanted[0] - scale < old[0] - oldScale;
     }
 
-    private static int[] numbers(String text) {
+    /** The numbers of a size such as {@code 8,2}. */
+    static int[] numbers(String text) {
         return Arrays.stream(text.split(",", -1))
                 .map(String::strip)
                 .mapToInt(Integer::parseInt)
