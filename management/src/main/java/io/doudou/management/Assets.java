@@ -51,17 +51,15 @@ final class Assets {
      */
     static Handler page(String name, String service) {
         var title = "<title>" + escaped(service) + " · ";
-        return request ->
-                Response.of(
-                                200,
-                                HTML,
-                                new String(read(name), UTF_8)
-                                        .replace("<title>", title)
-                                        .getBytes(UTF_8))
-                        .with("Content-Security-Policy", POLICY)
-                        .with("X-Content-Type-Options", "nosniff")
-                        .with("Referrer-Policy", "no-referrer")
-                        .with("Cache-Control", "no-cache");
+        return _ -> page(new String(read(name), UTF_8).replace("<title>", title));
+    }
+
+    private static Response page(String html) {
+        return Response.of(200, HTML, html.getBytes(UTF_8))
+                .with("Content-Security-Policy", POLICY)
+                .with("X-Content-Type-Options", "nosniff")
+                .with("Referrer-Policy", "no-referrer")
+                .with("Cache-Control", "no-cache");
     }
 
     private static String escaped(String text) {

@@ -33,14 +33,18 @@ final class FigureText {
 
     private static void write(StringBuilder text, List<Figure> family) {
         var first = family.getFirst();
-        var help = first.help().replace("\\", "\\\\").replace("\n", "\\n");
-        text.append("# HELP ").append(first.name()).append(' ').append(help).append('\n');
-        text.append("# TYPE ").append(first.name()).append(' ');
-        text.append(first.kind().name().toLowerCase(Locale.ROOT)).append('\n');
+        head(text, first.name(), first.kind().name().toLowerCase(Locale.ROOT), first.help());
         for (var figure : family) {
             text.append(figure.name()).append(labels(figure.labels())).append(' ');
             text.append(number(figure.value())).append('\n');
         }
+    }
+
+    /** Writes the two comment lines above the metrics of one name. */
+    static void head(StringBuilder text, String name, String type, String help) {
+        var escaped = help.replace("\\", "\\\\").replace("\n", "\\n");
+        text.append("# HELP ").append(name).append(' ').append(escaped).append('\n');
+        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
     private static String labels(Map<String, String> labels) {

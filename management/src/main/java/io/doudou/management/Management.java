@@ -105,7 +105,7 @@ public final class Management implements Surface {
                         get("GetConfigJson", "/config.json", config::json));
         var more = new ArrayList<Route>();
         application.logLevels().ifPresent(levels -> more.addAll(logLevels(levels)));
-        more.add(problem(application));
+        more.add(get("GetProblem", "/problem", _ -> problem(application)));
         return Stream.concat(
                         Stream.concat(guarded, more.stream())
                                 .map(route -> guarded(route, application)),
@@ -157,34 +157,24 @@ public final class Management implements Surface {
 
     /** The title of the pages: {@code GDD_SERVICE_NAME}, else the names of all services. */
     private static String nameOf(Mounted application) {
-        return application
-                .settings()
-                .text("GDD_SERVICE_NAME")
-                .filter(name -> !name.isBlank())
-                .orElseGet(
-                        () ->
-                                application.services().stream()
-                                        .map(Routes::service)
-                                        .distinct()
-                                        .reduce((one, other) -> one + ", " + other)
-                                        .orElse("Doudou"));
+        var chosen = application.settings().text("GDD_SERVICE_NAME").orElse("");
+        if (!chosen.isBlank()) {
+            return chosen;
+        }
+        var names = application.services().stream().map(Routes::service).distinct().toList();
+        return names.isEmpty() ? "Doudou" : String.join(", ", names);
     }
 
     /**
      * The compiler's error while the sources do not compile. In development, pages poll this every
      * second; otherwise the status is 204, and they stop.
      */
-    private static Route problem(Mounted application) {
-        return get(
-                "GetProblem",
-                "/problem",
-                request ->
-                        application.live()
-                                ? Response.of(
-                                        200,
-                                        "text/plain; charset=utf-8",
-                                        application.problem().orElse("").getBytes(UTF_8))
-                                : Response.noContent());
+    private static Response problem(Mounted application) {
+        if (!application.live()) {
+            return Response.noContent();
+        }
+        var text = application.problem().orElse("");
+        return Response.of(200, "text/plain; charset=utf-8", text.getBytes(UTF_8));
     }
 
     /** Without a fixed media type, because each page and file sets its own. */

@@ -1,5 +1,7 @@
 package io.doudou.management;
 
+import static io.doudou.management.FigureText.head;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.ServiceException;
@@ -95,10 +97,9 @@ final class Prometheus implements Handler {
             line(text, "http_requests_total", labels(timing), timing.count());
         }
         head(text, "response_status", "counter", "Responses by status.");
-        requests.statuses()
-                .forEach(
-                        (status, count) ->
-                                line(text, "response_status", "status=\"" + status + "\"", count));
+        for (var each : requests.statuses().entrySet()) {
+            line(text, "response_status", "status=\"" + each.getKey() + "\"", each.getValue());
+        }
         head(text, "http_response_time_seconds", "histogram", "Response time by route.");
         for (var timing : timings) {
             histogram(text, timing);
@@ -110,11 +111,8 @@ final class Prometheus implements Handler {
         var labels = labels(timing);
         for (int i = 0; i < timing.buckets().size(); i++) {
             var bound = i < RequestMetrics.BUCKET_SECONDS.length ? bound(i) : "+Inf";
-            line(
-                    text,
-                    "http_response_time_seconds_bucket",
-                    labels + ",le=\"" + bound + "\"",
-                    timing.buckets().get(i));
+            var ofBucket = labels + ",le=\"" + bound + "\"";
+            line(text, "http_response_time_seconds_bucket", ofBucket, timing.buckets().get(i));
         }
         text.append("http_response_time_seconds_sum{").append(labels).append("} ");
         text.append(timing.seconds()).append('\n');
@@ -128,11 +126,6 @@ final class Prometheus implements Handler {
 
     private static String labels(RequestMetrics.Timing timing) {
         return "path=" + FigureText.quoted(timing.path()) + ",method=\"" + timing.method() + "\"";
-    }
-
-    private static void head(StringBuilder text, String name, String type, String help) {
-        text.append("# HELP ").append(name).append(' ').append(help).append('\n');
-        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
     private static void line(StringBuilder text, String name, String labels, long value) {

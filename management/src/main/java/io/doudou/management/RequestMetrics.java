@@ -7,12 +7,14 @@ import io.doudou.http.Response;
 import io.doudou.time.Ticker;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Counts requests and their response times, with the metric names of go-doudou's dashboards.
@@ -47,15 +49,11 @@ final class RequestMetrics {
 
     /** The routes with at least one request, sorted by path and method. */
     List<Timing> timings() {
-        var timings = new ArrayList<Timing>();
-        for (var route : routes.values()) {
-            var timing = route.timing();
-            if (timing.count() > 0) {
-                timings.add(timing);
-            }
-        }
-        timings.sort(Comparator.comparing(Timing::path).thenComparing(Timing::method));
-        return timings;
+        return routes.values().stream()
+                .map(OfRoute::timing)
+                .filter(timing -> timing.count() > 0)
+                .sorted(Comparator.comparing(Timing::path).thenComparing(Timing::method))
+                .toList();
     }
 
     /** The number of responses by status, sorted by status. */
@@ -83,19 +81,13 @@ final class RequestMetrics {
     }
 
     private static long[] bucketNanos() {
-        var nanos = new long[BUCKET_SECONDS.length];
-        for (int i = 0; i < nanos.length; i++) {
-            nanos[i] = Math.round(BUCKET_SECONDS[i] * NANOS_PER_SECOND);
-        }
-        return nanos;
+        return Arrays.stream(BUCKET_SECONDS)
+                .mapToLong(seconds -> Math.round(seconds * NANOS_PER_SECOND))
+                .toArray();
     }
 
     private static LongAdder[] adders(int count) {
-        var adders = new LongAdder[count];
-        for (int i = 0; i < count; i++) {
-            adders[i] = new LongAdder();
-        }
-        return adders;
+        return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
     }
 
     private final class OfRoute implements Filter {
