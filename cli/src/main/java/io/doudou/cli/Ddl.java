@@ -117,11 +117,7 @@ final class Ddl implements Callable<Integer> {
         terminal.line(terminal.dim(tables.address().toString()));
         for (var change : plan.changes()) {
             terminal.line(terminal.green("+ ") + change.words());
-            change.sql()
-                    .forEach(
-                            sql ->
-                                    terminal.line(
-                                            terminal.dim((sql + ";").indent(4).stripTrailing())));
+            change.sql().forEach(sql -> terminal.line(terminal.dim(indented(sql + ";"))));
         }
         for (var left : plan.left()) {
             terminal.warning("skipped, because it could lose data (--allow-drop): " + left);
@@ -149,11 +145,8 @@ final class Ddl implements Callable<Integer> {
             try (var statement = connection.createStatement()) {
                 statement.execute(sql);
             } catch (SQLException refused) {
-                throw new Failure(
-                        "cannot %s: %s\n%s\n%s"
-                                .formatted(
-                                        change.words(), reason(refused), indented(sql), rest(done)),
-                        refused);
+                var head = "cannot " + change.words() + ": " + reason(refused);
+                throw new Failure(String.join("\n", head, indented(sql), rest(done)), refused);
             }
         }
     }

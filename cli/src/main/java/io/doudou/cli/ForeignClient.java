@@ -202,14 +202,13 @@ final class ForeignClient implements Callable<Integer> {
         checkOtherDocuments(taken);
         var replaced = new HashSet<>(isReplacing ? taken.values() : List.<String>of());
         replaced.addAll(List.of(origin.name(), origin.formerName()));
-        var earlier = new TreeMap<>(there);
-        earlier.entrySet()
-                .removeIf(
-                        file ->
-                                !sources.files().containsKey(file.getKey())
-                                        && DocumentOrigin.nameIn(file.getValue())
-                                                .filter(replaced::contains)
-                                                .isEmpty());
+        var earlier = new TreeMap<String, String>();
+        for (var file : there.entrySet()) {
+            var oldOrigin = DocumentOrigin.nameIn(file.getValue()).filter(replaced::contains);
+            if (sources.files().containsKey(file.getKey()) || oldOrigin.isPresent()) {
+                earlier.put(file.getKey(), file.getValue());
+            }
+        }
         return earlier;
     }
 
@@ -353,17 +352,15 @@ final class ForeignClient implements Callable<Integer> {
         var file = project.root().resolve(".env.example");
         var text = Files.exists(file) ? Files.readString(file) : "";
         var lines = new StringBuilder(text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
-        addresses(key, sources)
-                .forEach(
-                        (name, address) -> {
-                            if (text.lines().noneMatch(line -> line.startsWith(name + "="))) {
-                                lines.append(name).append('=').append(address).append('\n');
-                                for (var login : sources.logins()) {
-                                    lines.append("# ").append(name).append("_LOGIN=");
-                                    lines.append(login).append('\n');
-                                }
-                            }
-                        });
+        for (var address : addresses(key, sources).entrySet()) {
+            var name = address.getKey();
+            if (text.lines().noneMatch(line -> line.startsWith(name + "="))) {
+                lines.append(name).append('=').append(address.getValue()).append('\n');
+                for (var login : sources.logins()) {
+                    lines.append("# ").append(name).append("_LOGIN=").append(login).append('\n');
+                }
+            }
+        }
         if (lines.length() > text.length() + 1) {
             write(project, file, lines.toString());
         }
@@ -373,10 +370,9 @@ final class ForeignClient implements Callable<Integer> {
     private static Map<String, String> addresses(String key, DocumentSources sources) {
         var addresses = new LinkedHashMap<String, String>();
         addresses.put(key, address(sources));
-        sources.servers()
-                .forEach(
-                        (name, address) ->
-                                addresses.put(Registry.addressKey(key + "-" + name), address));
+        for (var server : sources.servers().entrySet()) {
+            addresses.put(Registry.addressKey(key + "-" + server.getKey()), server.getValue());
+        }
         return addresses;
     }
 
@@ -384,25 +380,16 @@ final class ForeignClient implements Callable<Integer> {
         var key = Registry.addressKey(service);
         terminal.blank();
         terminal.line("Call it in the main class:");
-        sources.services()
-                .forEach(
-                        each ->
-                                terminal.line(
-                                        "  "
-                                                + each
-                                                + "Client.of(application.client(\""
-                                                + service
-                                                + "\"))"));
+        for (var type : sources.services()) {
+            terminal.line("  " + type + "Client.of(application.client(\"" + service + "\"))");
+        }
         terminal.line("Its address is a setting:");
         addresses(key, sources)
                 .forEach((name, address) -> terminal.line("  " + name + "=" + address));
         if (!sources.logins().isEmpty()) {
-            terminal.line("So are the credentials" + oneOf(sources) + ":");
+            var choice = sources.logins().size() > 1 ? ", one of" : "";
+            terminal.line("So are the credentials" + choice + ":");
             sources.logins().forEach(each -> terminal.line("  " + key + "_LOGIN=" + each));
         }
-    }
-
-    private static String oneOf(DocumentSources sources) {
-        return sources.logins().size() > 1 ? ", one of" : "";
     }
 }

@@ -162,12 +162,9 @@ final class Http implements Callable<Integer> {
         }
     }
 
-    private static String shown(Project project, Addition addition) {
-        return String.join(", ", addition.methods())
-                + " to "
-                + project.shown(addition.file())
-                + ":"
-                + addition.line();
+    static String shown(Project project, Addition addition) {
+        var place = project.shown(addition.file()) + ":" + addition.line();
+        return String.join(", ", addition.methods()) + " to " + place;
     }
 
     /**
@@ -180,11 +177,11 @@ final class Http implements Callable<Integer> {
         for (var service : services) {
             var type = service.substring(service.lastIndexOf('.') + 1);
             var name = services.size() == 1 ? "openapi.json" : type + ".openapi.json";
-            Optional.ofNullable(
-                            result.compilation()
-                                    .classes()
-                                    .get(service.replace('.', '/') + ".openapi.json"))
-                    .ifPresent(bytes -> documents.put(project.root().resolve(name), bytes));
+            var bytes =
+                    result.compilation().classes().get(service.replace('.', '/') + ".openapi.json");
+            if (bytes != null) {
+                documents.put(project.root().resolve(name), bytes);
+            }
         }
         return documents;
     }

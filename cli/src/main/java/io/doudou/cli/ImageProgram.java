@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Step;
 import io.doudou.cli.shell.Terminal;
 
 import java.io.File;
@@ -50,13 +51,7 @@ final class ImageProgram {
         var isTraining = cache().filter(Files::notExists).isPresent();
         try (var step = terminal.step("Pushing " + image)) {
             var program = program().with(options);
-            var outcome =
-                    context.shell()
-                            .run(
-                                    program,
-                                    line ->
-                                            after("progress ", List.of(line))
-                                                    .forEach(it -> step.progress(it + " %")));
+            var outcome = context.shell().run(program, line -> showProgress(step, line));
             after("warning ", outcome.lines()).forEach(terminal::warning);
             var digest = after("digest ", outcome.lines());
             if (!digest.isEmpty()) {
@@ -68,6 +63,10 @@ final class ImageProgram {
             }
             throw failure(outcome.lines());
         }
+    }
+
+    private static void showProgress(Step step, String line) {
+        after("progress ", List.of(line)).forEach(percent -> step.progress(percent + " %"));
     }
 
     private static Failure failure(List<String> lines) {
@@ -86,17 +85,16 @@ final class ImageProgram {
     }
 
     private Program program() {
-        var path =
-                classPath.orElseThrow(
-                        () ->
-                                new Failure(
-                                        "the program doudou-image is missing; start this command"
-                                                + " with the script ./doudou of the project"));
+        if (classPath.isEmpty()) {
+            throw new Failure(
+                    "the program doudou-image is missing; start this command with the script"
+                            + " ./doudou of the project");
+        }
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Program.in(context.folder(), java)
                 .with(FLAGS)
                 .with(cacheOptions())
-                .with(List.of("-cp", path, MAIN));
+                .with(List.of("-cp", classPath.get(), MAIN));
     }
 
     /**

@@ -64,14 +64,11 @@ final class Ping implements Callable<Integer> {
         var client = options.client(context);
         // Reading the list first distinguishes a wrong key or label from an absent member.
         var view = client.look();
-        var home =
-                node.map(
-                                name ->
-                                        view.member(name)
-                                                .orElseThrow(() -> unknown(name, view.seenBy()))
-                                                .home())
-                        .orElse(view.seenBy());
-        return ping(client, home, node.orElse(""));
+        if (node.isEmpty()) {
+            return ping(client, view.seenBy(), "");
+        }
+        var member = view.member(node.get()).orElseThrow(() -> unknown(node.get(), view.seenBy()));
+        return ping(client, member.home(), node.get());
     }
 
     private int ping(ClusterClient client, Seed home, String name) {

@@ -87,21 +87,14 @@ final class Proto implements Callable<Integer> {
             Project project, Analysis analysis, Map<String, Path> interfaces) {
         var files = new LinkedHashMap<Path, String>();
         var elements = analysis.task().getElements();
-        places(project, interfaces)
-                .forEach(
-                        (place, names) -> {
-                            var types = names.stream().map(elements::getTypeElement).toList();
-                            var options = project.generatorOptions(place.module());
-                            var made =
-                                    ProtoFiles.of(
-                                            elements,
-                                            types,
-                                            options,
-                                            lock -> text(place.file(lock)));
-                            check(project, interfaces, made.problems());
-                            new TreeMap<>(made.texts())
-                                    .forEach((name, text) -> files.put(place.file(name), text));
-                        });
+        for (var group : places(project, interfaces).entrySet()) {
+            var place = group.getKey();
+            var types = group.getValue().stream().map(elements::getTypeElement).toList();
+            var options = project.generatorOptions(place.module());
+            var made = ProtoFiles.of(elements, types, options, lock -> text(place.file(lock)));
+            check(project, interfaces, made.problems());
+            new TreeMap<>(made.texts()).forEach((name, text) -> files.put(place.file(name), text));
+        }
         return files;
     }
 
@@ -131,13 +124,11 @@ final class Proto implements Callable<Integer> {
     private static void check(
             Project project, Map<String, Path> interfaces, Map<String, List<String>> problems) {
         var sentences = new ArrayList<String>();
-        interfaces.forEach(
-                (name, source) ->
-                        problems.getOrDefault(name, List.of())
-                                .forEach(
-                                        each ->
-                                                sentences.add(
-                                                        project.shown(source) + ": " + each)));
+        for (var each : interfaces.entrySet()) {
+            for (var problem : problems.getOrDefault(each.getKey(), List.of())) {
+                sentences.add(project.shown(each.getValue()) + ": " + problem);
+            }
+        }
         if (!sentences.isEmpty()) {
             throw new Failure("the interface has errors, so no file was changed", sentences);
         }

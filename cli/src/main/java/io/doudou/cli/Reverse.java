@@ -216,12 +216,6 @@ final class Reverse {
             throw new Failure(
                     "cannot write " + addition.file() + ": " + broken.getMessage(), broken);
         }
-        terminal.line(
-                "%s%s to %s:%d"
-                        .formatted(
-                                terminal.green("  added "),
-                                String.join(", ", addition.methods()),
-                                project.shown(addition.file()),
-                                addition.line()));
+        terminal.line(terminal.green("  added ") + Http.shown(project, addition));
     }
 }

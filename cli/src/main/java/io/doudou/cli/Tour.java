@@ -198,14 +198,9 @@ final class Tour {
 
     void callOverHttp() throws IOException, InterruptedException {
         heading("The same calls over HTTP");
-        var page =
-                curl(
-                        List.of(
-                                address + "/page/users",
-                                "-H",
-                                "Content-Type: application/json",
-                                "-d",
-                                "{\"dept\":\"engines\",\"pageNo\":1,\"size\":1}"));
+        var query = "{\"dept\":\"engines\",\"pageNo\":1,\"size\":1}";
+        var json = "Content-Type: application/json";
+        var page = curl(List.of(address + "/page/users", "-H", json, "-d", query));
         check(
                 page.equals(
                         "{\"items\":[{\"id\":1,\"name\":\"Ada Lovelace\",\"phone\":\"+44 20 7946"

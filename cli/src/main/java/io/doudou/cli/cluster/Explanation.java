@@ -36,14 +36,12 @@ final class Explanation {
         if (labelIsWrong) {
             return "the cluster of %s has no label: leave out --label".formatted(seed);
         }
-        return envelope.label().isEmpty()
-                ? seed
-                        + " closed the connection: its cluster has a label (set it with --label),"
-                        + " or it is not a member of a cluster"
-                : seed
-                        + " closed the connection: its cluster has another label than '"
-                        + Printable.of(envelope.label())
-                        + "', or it is not a member of a cluster";
+        var label =
+                envelope.label().isEmpty()
+                        ? "a label (set it with --label)"
+                        : "another label than '" + Printable.of(envelope.label()) + "'";
+        return "%s closed the connection: its cluster has %s, or it is not a member of a cluster"
+                .formatted(seed, label);
     }
 
     private static String unreadable(Seed seed, Refusal why) {

@@ -54,29 +54,25 @@ public final class ApiChanges {
             }
             return;
         }
-        old.members()
-                .forEach(
-                        (member, was) -> {
-                            var is = type.members().get(member);
-                            if (is == null) {
-                                sentences.add(name + "." + member + " is gone");
-                            } else {
-                                compare(name + "." + member, was, is);
-                                if (old.isRecord() && was.isNullable() && !is.isNullable()) {
-                                    sentences.add(name + "." + member + " must be given now");
-                                }
-                            }
-                        });
+        for (var was : old.members().values()) {
+            var member = name + "." + was.name();
+            var is = type.members().get(was.name());
+            if (is == null) {
+                sentences.add(member + " is gone");
+            } else {
+                compare(member, was, is);
+                if (old.isRecord() && was.isNullable() && !is.isNullable()) {
+                    sentences.add(member + " must be given now");
+                }
+            }
+        }
         if (old.isRecord()) {
             type.members().keySet().stream()
                     .filter(member -> !old.members().containsKey(member))
                     .forEach(member -> sentences.add("new " + name + "(...) needs " + member));
             if (isReordered(old.members().keySet(), type.members().keySet())) {
-                sentences.add(
-                        "new "
-                                + name
-                                + "(...) has another order now: "
-                                + String.join(", ", type.members().keySet()));
+                var order = String.join(", ", type.members().keySet());
+                sentences.add("new " + name + "(...) has another order now: " + order);
             }
         }
     }

@@ -71,33 +71,24 @@ record InterfaceDifferences(List<ExecutableElement> missing, List<Outdated> outd
                             .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                             .findFirst();
             if (namesake.isPresent()) {
-                return Optional.of(
-                        shown(method)
-                                + " does not fit the interface, which now says "
-                                + shown(namesake.get())
-                                + "; move what it does there and remove it");
+                var now = " does not fit the interface, which now says " + shown(namesake.get());
+                return Optional.of(shown(method) + now + "; move what it does there and remove it");
             }
-            return claimsToOverride(method)
-                    ? Optional.of(
-                            shown(method)
-                                    + " is no longer in "
-                                    + contract.getSimpleName()
-                                    + "; remove it, or its @Override")
-                    : Optional.empty();
+            if (!claimsToOverride(method)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    "%s is no longer in %s; remove it, or its @Override"
+                            .formatted(shown(method), contract.getSimpleName()));
         }
 
         private Optional<String> differentResult(ExecutableElement method) {
+            var own = shown(method) + " returns " + simple(method.getReturnType());
             return contractMethods().stream()
                     .filter(it -> elements.overrides(method, it, type))
                     .map(this::resultHere)
                     .filter(result -> !fits(method, result))
-                    .map(
-                            result ->
-                                    shown(method)
-                                            + " returns "
-                                            + simple(method.getReturnType())
-                                            + ", but the interface now says "
-                                            + simple(result))
+                    .map(result -> own + ", but the interface now says " + simple(result))
                     .findFirst();
         }
 

@@ -74,14 +74,15 @@ final class StoreText {
 
     /** The store operation for the resource in the method's path; empty if there is none. */
     Optional<Use> use(ExecutableElement method, List<Parameter> parameters) {
-        return Route.of(method)
-                .flatMap(
-                        route ->
-                                resources.stream()
-                                        .filter(each -> each.isIn(route))
-                                        .findFirst()
-                                        .filter(each -> hasKey(each, route, parameters))
-                                        .map(each -> use(each, route, parameters)));
+        return Route.of(method).flatMap(route -> use(route, parameters));
+    }
+
+    private Optional<Use> use(Route route, List<Parameter> parameters) {
+        return resources.stream()
+                .filter(each -> each.isIn(route))
+                .findFirst()
+                .filter(each -> hasKey(each, route, parameters))
+                .map(each -> use(each, route, parameters));
     }
 
     /** Documents may give the same variable another type at each operation. */
@@ -94,13 +95,12 @@ final class StoreText {
 
     /** The lists of all stored values, which any method may return. */
     List<Known> lists() {
-        return resources.stream()
-                .map(
-                        each ->
-                                Known.result(
-                                        names.listOf(each.type(), types),
-                                        Expression.call(each.field() + ".all")))
-                .toList();
+        var lists = new ArrayList<Known>();
+        for (var resource : resources) {
+            var all = Expression.call(resource.field() + ".all");
+            lists.add(Known.result(names.listOf(resource.type(), types), all));
+        }
+        return lists;
     }
 
     private Use use(StoredResource resource, Route route, List<Parameter> parameters) {
@@ -161,11 +161,8 @@ final class StoreText {
         }
         var value = Expression.call("new " + names.of(resource.type()), arguments);
         var change = new Expression(old + " -> " + value.head(), true, arguments);
-        return isChanged
-                ? Optional.of(
-                        Expression.call(
-                                resource.field() + method, List.of(Expression.text(id), change)))
-                : Optional.empty();
+        var call = Expression.call(resource.field() + method, List.of(Expression.text(id), change));
+        return isChanged ? Optional.of(call) : Optional.empty();
     }
 
     private static Use saving(

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
@@ -132,20 +131,15 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         if (!path.matches()) {
             return Optional.empty();
         }
-        var parts = boxes.components(method.getReturnType());
-        var records =
-                boxes.element(method.getReturnType())
-                        .map(TypeElement::getPermittedSubclasses)
-                        .orElse(List.of());
+        var result = method.getReturnType();
+        var types = new ArrayList<TypeMirror>(List.of(result));
+        boxes.components(result).forEach(component -> types.add(component.asType()));
+        boxes.element(result).ifPresent(type -> types.addAll(type.getPermittedSubclasses()));
         return method.getParameters().stream()
                 .filter(each -> each.getSimpleName().contentEquals(path.group(2)))
                 .flatMap(
                         id ->
-                                Stream.of(
-                                                Stream.of(method.getReturnType()),
-                                                parts.stream().map(Element::asType),
-                                                records.stream())
-                                        .flatMap(types -> types)
+                                types.stream()
                                         .flatMap(type -> of(path.group(1), type, id, boxes, names)))
                 .findFirst();
     }
@@ -158,12 +152,9 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
                 || !record.getTypeParameters().isEmpty()) {
             return Stream.empty();
         }
-        return key(record, id, boxes)
-                .map(
-                        key ->
-                                new StoredResource(
-                                        Route.form(path), declared, key, field(record, names)))
-                .stream();
+        var field = field(record, names);
+        return key(record, id, boxes).stream()
+                .map(key -> new StoredResource(Route.form(path), declared, key, field));
     }
 
     /**

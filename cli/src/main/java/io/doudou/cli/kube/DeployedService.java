@@ -198,16 +198,13 @@ public final class DeployedService {
      * @throws Failure when the cluster does not have the service
      */
     public String selector() {
-        return Workload.in(existing()).stream()
-                .findFirst()
-                .map(Workload::selector)
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        service
-                                                + " is not in "
-                                                + kubectl.place().text()
-                                                + "; deploy it with doudou svc deploy"));
+        var workloads = Workload.in(existing());
+        if (workloads.isEmpty()) {
+            var place = kubectl.place().text();
+            throw new Failure(
+                    service + " is not in " + place + "; deploy it with doudou svc deploy");
+        }
+        return workloads.getFirst().selector();
     }
 
     /** The manifest's objects that exist in the cluster, and the Secret from {@link #deploy}. */

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The Kubernetes manifests of a project: {@code usersvc_deployment.yaml} and {@code
@@ -106,17 +105,14 @@ public final class Manifests {
         if (Files.exists(deployment) && Files.exists(statefulSet)) {
             return new PodSettings(project, Map.of()).isGossip() ? statefulSet : deployment;
         }
-        return Stream.of(deployment, statefulSet)
-                .filter(Files::exists)
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        "there is no "
-                                                + deployment.getFileName()
-                                                + " in "
-                                                + project
-                                                + "; doudou svc push -r REPOSITORY writes it"));
+        for (var file : List.of(deployment, statefulSet)) {
+            if (Files.exists(file)) {
+                return file;
+            }
+        }
+        throw new Failure(
+                "there is no %s in %s; doudou svc push -r REPOSITORY writes it"
+                        .formatted(deployment.getFileName(), project));
     }
 
     private List<Written> write(String image) {
@@ -129,10 +125,9 @@ public final class Manifests {
 
     private List<Written> create(String image) {
         var text = new ManifestText(project, service, image);
-        return Stream.of(
-                        create(deployment(project, service), text.deployment()),
-                        create(statefulSet(project, service), text.statefulSet()))
-                .toList();
+        return List.of(
+                create(deployment(project, service), text.deployment()),
+                create(statefulSet(project, service), text.statefulSet()));
     }
 
     private static Written create(Path file, String text) {
@@ -148,15 +143,10 @@ public final class Manifests {
     private Written update(Path file, String image) {
         try {
             var before = Files.readString(file, ISO_8859_1);
+            var noImage = file + " has no container with an image; set it by hand to " + image;
             var after =
                     ImageValue.replace(before, service, image)
-                            .orElseThrow(
-                                    () ->
-                                            new Failure(
-                                                    file
-                                                            + " has no container with an image; set"
-                                                            + " it by hand to "
-                                                            + image));
+                            .orElseThrow(() -> new Failure(noImage));
             if (after.equals(before)) {
                 return new Written(file, Change.UNCHANGED);
             }

@@ -100,16 +100,13 @@ record PodTrouble(JsonValue pod, String sentence, Weight weight) {
     }
 
     private static PodTrouble ofPod(JsonValue pod) {
-        return conditions(pod)
-                .filter(condition -> condition.at("reason").text().equals("Unschedulable"))
-                .map(condition -> condition.at("message").text())
-                .map(why -> name(pod) + " cannot be scheduled: " + why)
-                .map(sentence -> new PodTrouble(pod, sentence, Weight.PASSING))
-                .findFirst()
-                .orElseGet(
-                        () ->
-                                new PodTrouble(
-                                        pod, name(pod) + " does not become ready", Weight.SLOW));
+        for (var condition : conditions(pod).toList()) {
+            if (condition.at("reason").text().equals("Unschedulable")) {
+                var why = name(pod) + " cannot be scheduled: " + condition.at("message").text();
+                return new PodTrouble(pod, why, Weight.PASSING);
+            }
+        }
+        return new PodTrouble(pod, name(pod) + " does not become ready", Weight.SLOW);
     }
 
     private static String name(JsonValue pod) {

@@ -74,18 +74,13 @@ public final class AotCache {
 
     private Program training(PackedService service, Path notes) throws IOException {
         var port = String.valueOf(freePort());
+        var libraries = service.folder().resolve(PackedService.LIBRARIES).toString();
+        var jar = service.application().resolve(service.jar()).toString();
         var program =
                 Program.in(Files.createDirectories(notes.resolve("training")), service.java())
                         .with(PackedService.FLAGS)
-                        .with(
-                                List.of(
-                                        "-XX:AOTCacheOutput=" + service.cacheFile(),
-                                        "-cp",
-                                        service.folder().resolve(PackedService.LIBRARIES) + "",
-                                        MAIN,
-                                        port,
-                                        service.mainClass(),
-                                        service.application().resolve(service.jar()) + ""));
+                        .with(List.of("-XX:AOTCacheOutput=" + service.cacheFile()))
+                        .with(List.of("-cp", libraries, MAIN, port, service.mainClass(), jar));
         return alone(program, port);
     }
 

@@ -26,13 +26,7 @@ public record DocumentedProject(DocumentSources sources, String document, String
     public List<Skeleton.File> files(Names names) {
         var files = new ArrayList<Skeleton.File>();
         var pom = new FilePom(List.of(), doudouVersion);
-        files.add(
-                new Skeleton.File(
-                        "pom.xml",
-                        pom.text(
-                                names.packageName(),
-                                names.project(),
-                                names.packageName() + "." + mainClass())));
+        files.add(pom.file(names, mainClass()));
         var folder = "src/main/java/" + names.packagePath() + "/";
         sources.files().forEach((name, text) -> files.add(new Skeleton.File(folder + name, text)));
         for (var service : sources.services()) {
@@ -54,17 +48,15 @@ public record DocumentedProject(DocumentSources sources, String document, String
     /** Adds the settings that the document needs to {@code .env} and the Dockerfile. */
     private Skeleton.File withSettings(Skeleton.File file) {
         var logins = new ExampleLogins(sources.logins());
-        return switch (file.path()) {
-            case ".env" ->
-                    new Skeleton.File(
-                            file.path(), file.content() + LONG_ADDRESSES + logins.settings());
-            case "Dockerfile" ->
-                    new Skeleton.File(
-                            file.path(),
-                            file.content()
-                                    .replace("\nEXPOSE ", "\n" + logins.environment() + "EXPOSE "));
-            default -> file;
-        };
+        var text = file.content();
+        var content =
+                switch (file.path()) {
+                    case ".env" -> text + LONG_ADDRESSES + logins.settings();
+                    case "Dockerfile" ->
+                            text.replace("\nEXPOSE ", "\n" + logins.environment() + "EXPOSE ");
+                    default -> text;
+                };
+        return new Skeleton.File(file.path(), content);
     }
 
     private static String implementation(Names names, String service) {
@@ -79,13 +71,8 @@ public record DocumentedProject(DocumentSources sources, String document, String
     }
 
     private String main(Names names) {
-        var served =
-                sources.services().stream()
-                        .map(
-                                each ->
-                                        "                .serve(%1$sRoutes.of(new %1$sImpl()))\n"
-                                                .formatted(each))
-                        .collect(Collectors.joining());
+        var line = "                .serve(%1$sRoutes.of(new %1$sImpl()))\n";
+        var served = sources.services().stream().map(line::formatted).collect(Collectors.joining());
         return """
         package %s;
 

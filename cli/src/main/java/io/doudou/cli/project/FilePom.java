@@ -23,6 +23,12 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
                 </dependency>
             """;
 
+    /** The POM of a project whose main class has this simple name. */
+    Skeleton.File file(Names names, String main) {
+        var group = names.packageName();
+        return new Skeleton.File("pom.xml", text(group, names.project(), group + "." + main));
+    }
+
     /**
      * Generates the POM.
      *

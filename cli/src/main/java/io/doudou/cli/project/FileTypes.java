@@ -42,20 +42,18 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
     static FileTypes of(JavaFile file) {
         try (var javac = new Javac()) {
             return javac.parse(
-                    file.source(),
-                    (analysis, compilation) -> {
-                        if (!compilation.succeeded()) {
-                            var folder = file.path().resolveSibling("").toAbsolutePath();
-                            throw new Failure(
-                                    "it does not compile",
-                                    compilation.errors().stream()
-                                            .map(error -> error.shown(folder))
-                                            .toList());
-                        }
-                        var positions = Trees.instance(analysis.task()).getSourcePositions();
-                        return new Reading(file, analysis.units().getFirst(), positions).types();
-                    });
+                    file.source(), (analysis, compilation) -> of(file, analysis, compilation));
         }
+    }
+
+    private static FileTypes of(JavaFile file, Javac.Analysis analysis, Compilation compilation) {
+        if (!compilation.succeeded()) {
+            var folder = file.path().resolveSibling("").toAbsolutePath();
+            var errors = compilation.errors().stream().map(error -> error.shown(folder)).toList();
+            throw new Failure("it does not compile", errors);
+        }
+        var positions = Trees.instance(analysis.task()).getSourcePositions();
+        return new Reading(file, analysis.units().getFirst(), positions).types();
     }
 
     /** The type to start: the one with the name of the file, or else the first with a main. */

@@ -27,20 +27,13 @@ public record GrownFile(JavaFile file, String doudouVersion) {
     /** The files of the project. */
     public List<Skeleton.File> files(Names names) {
         var types = FileTypes.of(file);
-        var main =
-                types.main(file.name())
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                file.path().getFileName()
-                                                        + " has no main; `doudou run --check` says"
-                                                        + " what to add"));
+        var main = types.main(file.name());
+        if (main.isEmpty()) {
+            var name = file.path().getFileName();
+            throw new Failure(name + " has no main; `doudou run --check` says what to add");
+        }
         var files = new ArrayList<Skeleton.File>();
-        var pom = new FilePom(file.libraries(), doudouVersion);
-        var mainClass = names.packageName() + "." + main;
-        files.add(
-                new Skeleton.File(
-                        "pom.xml", pom.text(names.packageName(), names.project(), mainClass)));
+        files.add(new FilePom(file.libraries(), doudouVersion).file(names, main.get()));
         var sources = "src/main/java/" + names.packagePath() + "/";
         for (var type : types.types()) {
             var text = types.source(type, names.packageName());

@@ -75,17 +75,15 @@ public record Installation(Path home) {
 
     /** Adds a comment to a new project's POM on what to do if Maven cannot find Doudou. */
     static List<Skeleton.File> explained(List<Skeleton.File> files) {
-        return files.stream()
-                .map(
-                        file ->
-                                file.path().equals("pom.xml")
-                                        ? new Skeleton.File(file.path(), explained(file.content()))
-                                        : file)
-                .toList();
+        return files.stream().map(Installation::explained).toList();
     }
 
-    private static String explained(String pom) {
-        return pom.replaceFirst("(?m)^( *)<parent>", "$1" + ADVICE + "\n$0");
+    private static Skeleton.File explained(Skeleton.File file) {
+        if (!file.path().equals("pom.xml")) {
+            return file;
+        }
+        var pom = file.content().replaceFirst("(?m)^( *)<parent>", "$1" + ADVICE + "\n$0");
+        return new Skeleton.File(file.path(), pom);
     }
 
     /** Plugins need the same repository, because the compiler runs the generator. */

@@ -112,17 +112,14 @@ public final class Maven {
 
     /** Advice for errors about generated classes that are missing. */
     private static List<String> hints(List<String> lines) {
+        var advice =
+                " is written by the annotation processor io.doudou:doudou-generator: see that the"
+                        + " compiler plugin has it in annotationProcessorPaths";
         return lines.stream()
                 .map(GENERATED::matcher)
                 .filter(Matcher::find)
-                .findFirst()
-                .map(
-                        missing ->
-                                missing.group(1)
-                                        + " is written by the annotation processor"
-                                        + " io.doudou:doudou-generator: see that the compiler"
-                                        + " plugin has it in annotationProcessorPaths")
-                .stream()
+                .limit(1)
+                .map(missing -> missing.group(1) + advice)
                 .toList();
     }
 

@@ -102,20 +102,18 @@ public record Project(Path root, List<Module> modules, Path home) {
      */
     public Module program() {
         var programs = programsBelow(home);
-        return switch (programs.size()) {
-            case 1 -> programs.getFirst();
-            case 0 ->
-                    throw new Failure(
-                            "no module below "
-                                    + root
-                                    + " sets the property doudou.main, so there is nothing to run");
-            default ->
-                    throw new Failure(
-                            "there are several programs ("
-                                    + String.join(
-                                            ", ", programs.stream().map(Module::name).toList())
-                                    + "); run the command in the folder of one of them");
-        };
+        if (programs.isEmpty()) {
+            throw new Failure(
+                    "no module below %s sets the property doudou.main, so there is nothing to run"
+                            .formatted(root));
+        }
+        if (programs.size() > 1) {
+            var names = String.join(", ", programs.stream().map(Module::name).toList());
+            throw new Failure(
+                    "there are several programs (%s); run the command in the folder of one of them"
+                            .formatted(names));
+        }
+        return programs.getFirst();
     }
 
     /** The first module with a main class; the first of all if none has one. */

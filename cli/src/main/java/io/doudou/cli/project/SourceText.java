@@ -1,7 +1,6 @@
 package io.doudou.cli.project;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,8 +18,8 @@ public final class SourceText extends SimpleJavaFileObject {
     private final String text;
     private final boolean alone;
 
-    private SourceText(Path file, String text, URI uri, boolean alone) {
-        super(uri, Kind.SOURCE);
+    private SourceText(Path file, String text, boolean alone) {
+        super(file.toUri(), Kind.SOURCE);
         this.file = file;
         this.text = text;
         this.alone = alone;
@@ -28,12 +27,12 @@ public final class SourceText extends SimpleJavaFileObject {
 
     /** A text that is compiled in place of the file's content. */
     public static SourceText of(Path file, String text) {
-        return new SourceText(file, text, file.toUri(), false);
+        return new SourceText(file, text, false);
     }
 
     /** The text of a program that is one file, whose public types need not have its name. */
     static SourceText alone(Path file, String text) {
-        return new SourceText(file, text, file.toUri(), true);
+        return new SourceText(file, text, true);
     }
 
     /**

@@ -221,16 +221,14 @@ public final class CrudText {
 
     private String filled(String template) {
         var variable = RecordText.componentName(Cases.toSnake(type));
-        var key = key();
-        var names = key.stream().map(column -> RecordText.componentName(column.name())).toList();
-        var parameters =
-                key.stream()
-                        .map(
-                                column ->
-                                        KEY_TYPES.get(column.kind())
-                                                + " "
-                                                + RecordText.componentName(column.name()))
-                        .collect(joining(", "));
+        var names = key().stream().map(column -> RecordText.componentName(column.name())).toList();
+        var parameters = key().stream().map(CrudText::parameter).collect(joining(", "));
+        var client = service.toLowerCase(Locale.ROOT).replaceFirst("service$", "svc");
+        var keyPath = names.stream().map(name -> "/{" + name + "}").collect(joining());
+        var key =
+                names.size() == 1
+                        ? names.getFirst()
+                        : "new " + type + "Dao.Key(" + String.join(", ", names) + ")";
         return template.replace("%package%", packageName)
                 .replace("%service%", service)
                 .replace("%type%", type)
@@ -243,19 +241,15 @@ public final class CrudText {
                         "%Many%", many.substring(0, 1).toUpperCase(Locale.ROOT) + many.substring(1))
                 .replace("%path%", many.replace(' ', '-'))
                 .replace("%code%", one.replace(' ', '.'))
-                .replace(
-                        "%client%",
-                        service.toLowerCase(Locale.ROOT).replaceFirst("service$", "svc"))
-                .replace(
-                        "%keyPath%",
-                        names.stream().map(name -> "/{" + name + "}").collect(joining()))
+                .replace("%client%", client)
+                .replace("%keyPath%", keyPath)
                 .replace("%keyParameters%", parameters)
-                .replace(
-                        "%key%",
-                        names.size() == 1
-                                ? names.getFirst()
-                                : "new " + type + "Dao.Key(" + String.join(", ", names) + ")")
+                .replace("%key%", key)
                 .replace("%keyImport%", keyImports());
+    }
+
+    private static String parameter(RecordDescription.Column column) {
+        return KEY_TYPES.get(column.kind()) + " " + RecordText.componentName(column.name());
     }
 
     private String keyImports() {

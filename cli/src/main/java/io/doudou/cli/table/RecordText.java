@@ -2,6 +2,7 @@ package io.doudou.cli.table;
 
 import static java.util.stream.Collectors.joining;
 
+import io.doudou.data.schema.CheckDefinition;
 import io.doudou.data.schema.Describer;
 import io.doudou.data.schema.IndexDefinition;
 import io.doudou.data.schema.RecordDescription;
@@ -122,16 +123,14 @@ public final class RecordText {
      */
     private String comment() {
         var first = PLAIN.matcher(table.comment()).matches() ? " * " + table.comment() + "\n" : "";
-        var parameters =
-                table.columns().stream()
-                        .filter(column -> PLAIN.matcher(column.comment()).matches())
-                        .map(
-                                column ->
-                                        " * @param %s %s\n"
-                                                .formatted(
-                                                        componentName(column.name()),
-                                                        column.comment()))
-                        .collect(joining());
+        var parameters = new StringBuilder();
+        for (var column : table.columns()) {
+            if (PLAIN.matcher(column.comment()).matches()) {
+                parameters.append(
+                        " * @param %s %s\n"
+                                .formatted(componentName(column.name()), column.comment()));
+            }
+        }
         var gap = first.isEmpty() || parameters.isEmpty() ? "" : " *\n";
         return (first + parameters).isEmpty() ? "" : "/**\n" + first + gap + parameters + " */\n";
     }
@@ -147,12 +146,7 @@ public final class RecordText {
             members.add("indexes = " + array(indexes.stream().map(this::index).toList()));
         }
         if (!table.checks().isEmpty()) {
-            members.add(
-                    "check = "
-                            + array(
-                                    table.checks().stream()
-                                            .map(each -> check(each.name(), each.condition()))
-                                            .toList()));
+            members.add("check = " + array(table.checks().stream().map(this::check).toList()));
         }
         return members;
     }
@@ -174,10 +168,10 @@ public final class RecordText {
         return annotation("Index", members);
     }
 
-    private String check(String name, String condition) {
-        return annotation(
-                "CheckConstraint",
-                List.of("name = " + quoted(name), "constraint = " + quoted(condition)));
+    private String check(CheckDefinition check) {
+        var name = "name = " + quoted(check.name());
+        var constraint = "constraint = " + quoted(check.condition());
+        return annotation("CheckConstraint", List.of(name, constraint));
     }
 
     /** One component with its annotations. */
@@ -236,11 +230,8 @@ public final class RecordText {
         if (!Cases.toSnake(componentName(column.name())).equals(column.name())) {
             members.add("name = " + quoted(column.name()));
         }
-        if (table.indexes().stream()
-                .anyMatch(
-                        index ->
-                                isOfColumn(index)
-                                        && index.columns().getFirst().equals(column.name()))) {
+        var unique = table.indexes().stream().filter(RecordText::isOfColumn);
+        if (unique.anyMatch(index -> index.columns().getFirst().equals(column.name()))) {
             members.add("unique = true");
         }
         if (column.length() > 0 && column.length() != LENGTH) {

@@ -8,9 +8,7 @@ import io.doudou.cli.project.Installation;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Program;
 
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -31,10 +29,7 @@ final class LiveProcess implements AutoCloseable {
     private LiveProcess(Process process, List<Path> jars) {
         this.process = process;
         this.jars = jars;
-        this.commands =
-                new BufferedWriter(
-                        new OutputStreamWriter(
-                                process.getOutputStream(), StandardCharsets.US_ASCII));
+        this.commands = process.outputWriter(StandardCharsets.US_ASCII);
     }
 
     /**
@@ -68,13 +63,8 @@ final class LiveProcess implements AutoCloseable {
     private static Path ownClasses(Path target) {
         var folder = LiveMain.class.getPackageName().replace('.', '/');
         try {
-            var home =
-                    Path.of(
-                            LiveMain.class
-                                    .getProtectionDomain()
-                                    .getCodeSource()
-                                    .getLocation()
-                                    .toURI());
+            var source = LiveMain.class.getProtectionDomain().getCodeSource();
+            var home = Path.of(source.getLocation().toURI());
             if (Files.isDirectory(home)) {
                 FileTree.copy(home.resolve(folder), target.resolve(folder));
             } else {
