@@ -25,14 +25,7 @@ final class Site implements AutoCloseable {
 
     private static final RequiredTool IP = new RequiredTool("ip", "apt-get install iproute2");
     private static final AtomicInteger SITES = new AtomicInteger();
-
-    /** JVM flags for a fast start, because a pod sees no class data archive outside its image. */
-    private static final List<String> JAVA =
-            List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-Xmx128m");
+    private static final String HEAP = "-Xmx128m";
 
     private final String name =
             "dds" + ProcessHandle.current().pid() + "n" + SITES.getAndIncrement();
@@ -71,7 +64,7 @@ final class Site implements AutoCloseable {
     final class Host {
 
         private final String namespace;
-        private final List<String> flags = new ArrayList<>();
+        private final List<String> flags = new ArrayList<>(List.of(HEAP));
         private Optional<PodImage> image = Optional.empty();
 
         private Host(String namespace) {
@@ -131,7 +124,7 @@ final class Site implements AutoCloseable {
                 var file = hosts.resolve(namespace);
                 Files.writeString(file, names);
                 var place = image.isPresent() ? PodImage.HOSTS : file;
-                flags.clear();
+                flags.retainAll(List.of(HEAP));
                 flags.addAll(List.of("-Djdk.net.hosts.file=" + place, "-Dsun.net.inetaddr.ttl=1"));
                 return this;
             } catch (IOException e) {
@@ -172,22 +165,10 @@ final class Site implements AutoCloseable {
         Program start(Class<?> main, String part, String... settings) {
             var command = new ArrayList<>(List.of("env", "GDD_MODE=micro"));
             command.addAll(List.of(settings));
-            command.addAll(image.map(pod -> inPod(pod, main)).orElseGet(() -> onHost(main)));
+            var java = Program.java(main, flags.toArray(String[]::new));
+            command.addAll(image.isPresent() ? PodImage.inside(java) : java);
             command.add(part);
             return start(part, command);
-        }
-
-        private List<String> onHost(Class<?> main) {
-            var options = new ArrayList<>(List.of("-Xmx128m"));
-            options.addAll(flags);
-            return Program.java(main, options.toArray(String[]::new));
-        }
-
-        private List<String> inPod(PodImage pod, Class<?> main) {
-            var command = new ArrayList<>(JAVA);
-            command.addAll(flags);
-            command.addAll(List.of("-cp", pod.classPath(), main.getName()));
-            return command;
         }
 
         /** Starts any program. */

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,9 +40,9 @@ class StatefulSetTest {
     private record Pod(String name, String address, Site.Host host, Program program) {}
 
     @BeforeEach
-    void read() throws IOException {
+    void read(@TempDir Path folder) throws IOException {
         file = PodFile.read(FILE);
-        image = PodImage.of(file);
+        image = PodImage.of(file, folder);
     }
 
     @Test
