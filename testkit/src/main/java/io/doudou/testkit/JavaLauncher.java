@@ -2,8 +2,6 @@ package io.doudou.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,14 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /**
- * Starts Java programs with the test's class path. A class-data sharing archive of a sample program
- * halves the CPU time of each start, and costs about two starts to create. Share one launcher among
- * all tests of a module.
+ * Starts Java programs with the test's class path. An AOT cache of a sample program saves two
+ * thirds of the CPU time of each start, and costs about three starts to create. Share one launcher
+ * among all tests of a module.
  */
 public final class JavaLauncher {
 
@@ -31,10 +31,12 @@ public final class JavaLauncher {
     private static final List<String> SOON = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final List<String> sample = new ArrayList<>();
-    private @Nullable List<String> archived;
+
+    /** The options that select a cache, by the options of the module system that it requires. */
+    private final Map<List<String>, List<String>> caches = new HashMap<>();
 
     /**
-     * Creates a launcher that has no archive yet.
+     * Creates a launcher that has no cache yet.
      *
      * @param sample has a main method that does what the other programs do, and ends by itself
      * @param arguments of that method
@@ -54,13 +56,13 @@ public final class JavaLauncher {
         var command = new ArrayList<String>(List.of(JAVA));
         command.addAll(SOON);
         command.addAll(List.of(options));
-        command.addAll(archived());
+        command.addAll(cached(options));
         command.add(main.getName());
         return command;
     }
 
     /**
-     * The same command without an archive, for tests that start too few programs to profit from it.
+     * The same command without a cache, for tests that start too few programs to profit from it.
      *
      * @param main the name of the class that has the main method
      */
@@ -72,38 +74,48 @@ public final class JavaLauncher {
         return command;
     }
 
-    private synchronized List<String> archived() {
-        if (archived == null) {
-            try {
-                archived = archive(Files.createTempDirectory("doudou-classes-"));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return archived;
+    private synchronized List<String> cached(String... options) {
+        var ofModules = Arrays.stream(options).filter(each -> each.startsWith("--")).toList();
+        return caches.computeIfAbsent(ofModules, this::train);
     }
 
-    private List<String> archive(Path folder) throws IOException {
+    private List<String> train(List<String> options) {
+        try {
+            return train(options, Files.createTempDirectory("doudou-classes-"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> train(List<String> options, Path folder) throws IOException {
         folder.toFile().deleteOnExit();
         var path = packed(folder);
-        var archive = folder.resolve("classes.jsa");
-        archive.toFile().deleteOnExit();
+        var cache = folder.resolve("classes.aot");
+        cache.toFile().deleteOnExit();
         var command = new ArrayList<String>(List.of(JAVA));
         command.addAll(SOON);
-        command.addAll(List.of("-XX:ArchiveClassesAtExit=" + archive, "-cp", path));
+        command.addAll(options);
+        command.addAll(List.of("-XX:AOTCacheOutput=" + cache, "-cp", path));
         command.addAll(sample);
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.onExit().join().exitValue() != 0 || !Files.exists(archive)) {
+        if (process.onExit().join().exitValue() != 0 || !Files.exists(cache)) {
             throw new AssertionError(sample + " archives no classes: " + output);
         }
-        // Otherwise the JVM warns that it cannot use the whole archive with options such as
-        // --enable-native-access.
-        return List.of("-Xlog:cds=off", "-XX:SharedArchiveFile=" + archive, "-cp", path);
+        // Compile later, and not by the sample's profiles: most methods hardly run after the start.
+        return List.of(
+                "-XX:AOTCache=" + cache,
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTReplayTraining",
+                "-XX:Tier3InvocationThreshold=1000",
+                "-XX:Tier3MinInvocationThreshold=500",
+                "-XX:Tier3CompileThreshold=10000",
+                "-cp",
+                path);
     }
 
-    /** This process's class path, with jars in place of folders, which cannot be archived. */
+    /** This process's class path, with jars in place of folders, which cannot be cached. */
     private static String packed(Path folder) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)

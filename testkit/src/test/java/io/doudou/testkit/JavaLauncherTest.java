@@ -20,7 +20,9 @@ class JavaLauncherTest {
 
     @Test
     void aProgramGetsItsArgumentsAndItsClassesFromTheArchive() throws IOException {
-        var command = new ArrayList<>(new JavaLauncher(Echo.class, "sample").command(Echo.class));
+        var launcher = new JavaLauncher(Echo.class, "sample");
+        var command =
+                new ArrayList<>(launcher.command(Echo.class, "--enable-native-access=ALL-UNNAMED"));
         command.add(1, "-Xlog:class+load");
         command.add("hello");
         try (var output = new ProcessBuilder(command).start().inputReader()) {
