@@ -50,8 +50,8 @@ final class Program implements AutoCloseable {
             new JavaLauncher(
                     Rehearsal.class,
                     "--mode=micro",
+                    "--broker=http",
                     "--mem-bind=127.0.0.1",
-                    "--mem-port=0",
                     "--host=127.0.0.1",
                     "--port=0");
     private static final Path LOGS = Path.of("target/programs");

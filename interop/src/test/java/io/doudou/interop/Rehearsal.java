@@ -3,17 +3,36 @@ package io.doudou.interop;
 import io.doudou.app.Application;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
+import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 
-/** Does once what most programs of these tests do: it serves, looks up, calls and publishes. */
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Does once what most programs of these tests do: it joins, serves, calls and publishes. */
 final class Rehearsal {
 
     private Rehearsal() {}
 
     public static void main(String[] arguments) {
-        try (var application = Application.from(arguments).serve(GreeterNode.greeter()).start()) {
-            application.broker().subscribe("heard", _ -> {}, Terms.alone());
-            application.broker().publish("heard", Message.of("hello"));
-            GreeterNode.hello(application.client("greeter"), "nobody");
+        var port = "" + FreePort.find();
+        try (var node = member(arguments, Map.of("GDD_MEM_PORT", port))) {
+            var address = node.serve(GreeterNode.greeter()).start().address();
+            node.broker().subscribe("heard", _ -> {}, Terms.alone());
+            node.broker().publish("heard", Message.of("hello"));
+            call(arguments, "127.0.0.1:" + port, address);
+            call(arguments, "127.0.0.1:" + port, address.replace("http:", "mucp:"));
         }
+    }
+
+    private static void call(String[] arguments, String seed, String address) {
+        var settings = Map.of("GDD_MEM_PORT", "0", "GDD_MEM_SEED", seed, "GREETER", address);
+        try (var caller = member(arguments, settings).start()) {
+            GreeterNode.hello(caller.client("greeter"), "nobody");
+        }
+    }
+
+    private static Application member(String[] arguments, Map<String, String> environment) {
+        return Application.with(Settings.load(arguments, environment, Path.of("target")));
     }
 }
