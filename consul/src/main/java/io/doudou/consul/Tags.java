@@ -43,14 +43,9 @@ record Tags(String version, List<Endpoint> endpoints, Map<String, String> metada
     /** The encoded tags, in this order: metadata, endpoints, version. */
     List<String> texts() {
         var texts = new ArrayList<String>();
-        new TreeMap<>(metadata)
-                .forEach(
-                        (name, value) ->
-                                texts.add(
-                                        "t-"
-                                                + compressed(
-                                                        JsonWriter.write(
-                                                                TEXTS, Map.of(name, value)))));
+        for (var pair : new TreeMap<>(metadata).entrySet()) {
+            texts.add("t-" + compressed(JsonWriter.write(TEXTS, Map.ofEntries(pair))));
+        }
         for (var endpoint : endpoints) {
             texts.add("e-" + compressed(JsonWriter.write(EndpointJson.CODEC, endpoint)));
         }

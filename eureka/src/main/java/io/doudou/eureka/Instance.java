@@ -1,7 +1,6 @@
 package io.doudou.eureka;
 
 import io.doudou.codec.EmptyAsNull;
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
@@ -160,42 +159,36 @@ record Instance(
      */
     static List<Instance> read(byte[] json) {
         var problems = new Problems();
-        var all = new ArrayList<Instance>();
-        JsonCodec.Read<Boolean> codec =
-                in -> {
-                    readApplications(in, all);
-                    return true;
-                };
-        JsonReader.read(json, "eureka", codec, problems);
+        var all = JsonReader.read(json, "eureka", Instance::readApplications, problems);
         if (problems.count() > 0) {
             throw new Malformed("invalid response from Eureka: " + problems.list());
         }
         return all;
     }
 
-    private static void readApplications(JsonReader in, List<Instance> all) {
+    private static List<Instance> readApplications(JsonReader in) {
+        var all = new ArrayList<Instance>();
         var object = in.object(RESPONSE);
         for (int field = object.next(); field >= 0; field = object.next()) {
             if (field == 0) {
-                readApplication(in, all);
+                all.addAll(readApplication(in));
             } else {
                 var list = in.object(LIST);
                 while (list.next() >= 0) {
-                    in.list(
-                            each -> {
-                                readApplication(each, all);
-                                return true;
-                            });
+                    in.list(Instance::readApplication).forEach(all::addAll);
                 }
             }
         }
+        return all;
     }
 
-    private static void readApplication(JsonReader in, List<Instance> all) {
+    private static List<Instance> readApplication(JsonReader in) {
+        var instances = new ArrayList<Instance>();
         var object = in.object(APPLICATION);
         while (object.next() >= 0) {
-            all.addAll(in.list(Instance::readInstance));
+            instances.addAll(in.list(Instance::readInstance));
         }
+        return instances;
     }
 
     private static Instance readInstance(JsonReader in) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -251,16 +252,9 @@ public final class Cluster implements AutoCloseable {
                     "a ClusterApplication must not call the cluster from within its methods, which"
                             + " run on the cluster's own thread: use another one");
         }
-        var future = new CompletableFuture<T>();
+        var future = new FutureTask<>(task);
         try {
-            loop.execute(
-                    () -> {
-                        try {
-                            future.complete(task.call());
-                        } catch (Throwable e) {
-                            future.completeExceptionally(e);
-                        }
-                    });
+            loop.execute(future);
         } catch (RejectedExecutionException closed) {
             throw new IllegalStateException("member " + driver.name() + " is closed", closed);
         }

@@ -121,8 +121,8 @@ final class Connections {
     }
 
     private boolean isFull(InetAddress source) {
-        var total = accepted.values().stream().mapToInt(Integer::intValue).sum();
-        return total >= ACCEPTED_MAX || accepted.getOrDefault(source, 0) >= ACCEPTED_PER_SOURCE_MAX;
+        return acceptedCount() >= ACCEPTED_MAX
+                || accepted.getOrDefault(source, 0) >= ACCEPTED_PER_SOURCE_MAX;
     }
 
     /** Opens a connection and sends a message; {@code end} may be called before this returns. */

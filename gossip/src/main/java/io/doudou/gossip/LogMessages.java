@@ -72,24 +72,14 @@ final class LogMessages {
                             + " claims that this node is dead in the last possible incarnation: it"
                             + " cannot refute that and needs a new name (GDD_MEM_NAME)";
             case Notice.TableFull full ->
-                    "the list of members is full: "
-                            + full.name()
-                            + " at "
-                            + text(full.address())
-                            + " is not added";
+                    "the list of members is full: %s at %s is not added"
+                            .formatted(full.name(), text(full.address()));
             case Notice.MemberRefused refused ->
-                    refused.name()
-                            + " at "
-                            + text(refused.address())
-                            + " is refused: "
-                            + refused.why();
+                    "%s at %s is refused: %s"
+                            .formatted(refused.name(), text(refused.address()), refused.why());
             case Notice.VersionsDiffer differ ->
-                    differ.name()
-                            + " has other protocol versions: "
-                            + differ.theirs()
-                            + ", this node "
-                            + differ.ours()
-                            + " (GDD_MEM_PROTOCOL, GDD_MEM_DELEGATE_VERSIONS)";
+                    "%s has other protocol versions: %s, this node %s (GDD_MEM_PROTOCOL, GDD_MEM_DELEGATE_VERSIONS)"
+                            .formatted(differ.name(), differ.theirs(), differ.ours());
             case Notice.StoodStill still ->
                     "this process was suspended for " + Duration.ofNanos(still.nanos());
             case Notice.LeaveSpread spread -> "the others know that this node leaves";

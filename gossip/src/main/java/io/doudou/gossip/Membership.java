@@ -68,15 +68,6 @@ public final class Membership {
      * @throws IllegalArgumentException if name and metadata of this node do not fit into a datagram
      */
     public Membership(Setup setup, PacketCodec codec, Outlet outlet, RandomGenerator random) {
-        this(setup, Admission.strict(setup), codec, outlet, random);
-    }
-
-    Membership(
-            Setup setup,
-            Admission admission,
-            PacketCodec codec,
-            Outlet outlet,
-            RandomGenerator random) {
         this.setup = setup;
         this.codec = codec;
         this.outlet = outlet;
@@ -92,12 +83,8 @@ public final class Membership {
         table = new MemberTable(self.name(), random, profile.gossipToTheDead().toNanos());
         awareness = new Awareness(profile.awarenessMax());
         responseLimit = new ResponseLimit(setup.limits().strangerRepliesPerSecond());
-        rules =
-                new StateRules(
-                        setup,
-                        admission,
-                        codec,
-                        new StateRules.Parts(table, news, awareness, timers, new MemberChanges()));
+        var ruleParts = new StateRules.Parts(table, news, awareness, timers, new MemberChanges());
+        rules = new StateRules(setup, Admission.strict(setup), codec, ruleParts);
         packetSender = new PacketSender(setup, codec, outlet, table, news);
         gossip = new Gossip(setup, table, packetSender, timers, random);
         streams = new Streams(outlet);

@@ -39,20 +39,21 @@ final class Pings {
 
     /** Pings a member; returns the number that identifies the result. */
     long ping(long nowNanos, Entry entry) {
-        long own = sequence.next();
-        var timeout = new Timer(now -> end(own, SILENT));
-        pending.put(own, new Waiting(nowNanos, timeout));
-        timers.set(timeout, nowNanos + timeoutNanos);
+        long own = begin(nowNanos, nowNanos + timeoutNanos);
         packetSender.send(entry.address(), new Ping(own, entry.name(), source));
         return own;
     }
 
     /** A ping of an unknown member, which fails soon. */
     long pingUnknown(long nowNanos) {
+        return begin(nowNanos, nowNanos);
+    }
+
+    private long begin(long nowNanos, long deadlineNanos) {
         long own = sequence.next();
         var timeout = new Timer(now -> end(own, SILENT));
         pending.put(own, new Waiting(nowNanos, timeout));
-        timers.set(timeout, nowNanos);
+        timers.set(timeout, deadlineNanos);
         return own;
     }
 

@@ -89,9 +89,7 @@ final class Resolver {
         if (asked.size() + answers.size() >= NAMES_MAX) {
             answers.clear();
         }
-        var first = new ArrayList<Consumer<List<InetAddress>>>();
-        first.add(then);
-        asked.put(name, first);
+        asked.put(name, new ArrayList<>(List.of(then)));
         Thread.startVirtualThread(
                 () -> {
                     var addresses = names.addresses(name);

@@ -18,7 +18,6 @@ final class Suspicion {
     // The members that suspect it, including the first one; at most wanted + 1.
     private final Set<String> accusers = new HashSet<>();
     private long sinceNanos;
-    private int confirmations;
 
     /**
      * @param from the member that suspected it first, and so cannot confirm it
@@ -35,15 +34,11 @@ final class Suspicion {
 
     /** Records a confirmation; returns whether it is new and counts. */
     boolean confirm(String from) {
-        boolean counts = confirmations < wanted && accusers.add(from);
-        if (counts) {
-            confirmations++;
-        }
-        return counts;
+        return confirmations() < wanted && accusers.add(from);
     }
 
     int confirmations() {
-        return confirmations;
+        return accusers.size() - 1;
     }
 
     /** Extends the suspicion by the time during which this process was suspended. */
@@ -56,7 +51,7 @@ final class Suspicion {
         long lasts =
                 wanted < 1
                         ? minNanos
-                        : Formulas.suspicionNanos(confirmations, wanted, minNanos, maxNanos);
+                        : Formulas.suspicionNanos(confirmations(), wanted, minNanos, maxNanos);
         return sinceNanos + lasts;
     }
 

@@ -37,31 +37,24 @@ public final class Watch implements AutoCloseable {
 
     private final Consumer<? super MemberEvent> listener;
     private final Runnable onClose;
-    private final BlockingQueue<Task> waiting = new LinkedBlockingQueue<>();
+
+    /** The steps that the thread of the listener has yet to run. */
+    private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
 
     /** The members that the listener knows; used by its own thread only. */
     private final Map<String, Member> known = new HashMap<>();
 
     private final Worker worker;
 
-    private sealed interface Task {}
-
-    private record Change(MemberEvent event) implements Task {}
-
-    /** All present members. */
-    private record Everything(List<Member> members) implements Task {}
-
-    private record End() implements Task {}
-
     Watch(Workers workers, Consumer<? super MemberEvent> listener, Consumer<Watch> onClose) {
         this.listener = listener;
         this.onClose = () -> onClose.accept(this);
-        this.worker = workers.create("gossip-watch", () -> next(waiting.take()));
+        this.worker = workers.create("gossip-watch", () -> waiting.take().run());
     }
 
     /** Starts with all present members. */
     void start(List<Member> members) {
-        waiting.add(new Everything(members));
+        waiting.add(() -> catchUp(members));
         worker.start();
     }
 
@@ -72,18 +65,10 @@ public final class Watch implements AutoCloseable {
      */
     void offer(List<MemberEvent> changes, List<Member> members) {
         if (waiting.size() + changes.size() < WAITING_MAX) {
-            changes.forEach(event -> waiting.add(new Change(event)));
+            changes.forEach(event -> waiting.add(() -> tell(event)));
         } else {
             waiting.clear();
-            waiting.add(new Everything(members));
-        }
-    }
-
-    private void next(Task task) {
-        switch (task) {
-            case Change change -> tell(change.event());
-            case Everything everything -> catchUp(everything.members());
-            case End end -> worker.close();
+            waiting.add(() -> catchUp(members));
         }
     }
 
@@ -150,11 +135,11 @@ public final class Watch implements AutoCloseable {
     public void close() {
         onClose.run();
         waiting.clear();
-        waiting.add(new End());
+        waiting.add(worker::close);
     }
 
     /** Stops after all waiting events. */
     void endLast() {
-        waiting.add(new End());
+        waiting.add(worker::close);
     }
 }

@@ -35,7 +35,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -104,31 +103,23 @@ public final class KafkaBroker implements Broker {
         this.workers = new Workers(ticker);
         this.office = new Courier.Office(this::hand, ticker, random);
         this.publisher = random.nextInt(Integer.MAX_VALUE);
+        this.producer = producer(clients);
+    }
+
+    private static Producer<byte[], byte[]> producer(ClientSettings clients) {
         var limit = Math.toIntExact(PUBLISH_WAIT.toMillis());
-        this.producer =
-                new KafkaProducer<>(
-                        clients.with(
-                                Map.of(
-                                        ProducerConfig.ACKS_CONFIG,
-                                        "all",
-                                        ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                                        true,
-                                        ProducerConfig.LINGER_MS_CONFIG,
-                                        0,
-                                        ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
-                                        1,
-                                        ProducerConfig.BATCH_SIZE_CONFIG,
-                                        BATCH_BYTES_MAX,
-                                        ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                                        BLOCK.toMillis(),
-                                        ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                                        limit,
-                                        ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                                        limit,
-                                        ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
-                                        RECORD_BYTES_MAX)),
-                        new ByteArraySerializer(),
-                        new ByteArraySerializer());
+        var own = new HashMap<String, Object>();
+        own.put(ProducerConfig.ACKS_CONFIG, "all");
+        own.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+        own.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        own.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+        own.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES_MAX);
+        own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCK.toMillis());
+        own.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, limit);
+        own.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, limit);
+        own.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, RECORD_BYTES_MAX);
+        return new KafkaProducer<>(
+                clients.with(own), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     Topics topics() {
@@ -155,19 +146,12 @@ public final class KafkaBroker implements Broker {
      * @param group empty: none
      */
     Consumer<byte[], byte[]> consumer(String group) {
-        var own =
-                new HashMap<String, Object>(
-                        Map.of(
-                                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                                false,
-                                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                                "earliest",
-                                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                                false,
-                                ConsumerConfig.METADATA_MAX_AGE_CONFIG,
-                                PARTITIONS_MILLIS,
-                                ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
-                                FETCH_BYTES_MAX));
+        var own = new HashMap<String, Object>();
+        own.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        own.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        own.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, PARTITIONS_MILLIS);
+        own.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES_MAX);
         if (!group.isEmpty()) {
             own.put(ConsumerConfig.GROUP_ID_CONFIG, group);
             own.put(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, HEARTBEAT_MILLIS);

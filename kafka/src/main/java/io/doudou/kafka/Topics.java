@@ -79,15 +79,10 @@ final class Topics implements AutoCloseable {
         this.servers = ClientSettings.servers(settings);
         this.prefix = settings.get(KafkaOptions.PREFIX);
         this.partitionsWanted = settings.get(KafkaOptions.PARTITIONS);
-        this.admin =
-                Admin.create(
-                        new ClientSettings(settings)
-                                .with(
-                                        Map.of(
-                                                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                                                limit,
-                                                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                                                limit)));
+        var own = new HashMap<String, Object>();
+        own.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, limit);
+        own.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, limit);
+        this.admin = Admin.create(new ClientSettings(settings).with(own));
     }
 
     /**

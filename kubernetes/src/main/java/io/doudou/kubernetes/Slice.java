@@ -1,6 +1,7 @@
 package io.doudou.kubernetes;
 
 import io.doudou.codec.JsonFields;
+import io.doudou.codec.JsonObject;
 import io.doudou.codec.JsonReader;
 import io.doudou.registry.Node;
 
@@ -135,10 +136,7 @@ record Slice(
         var endpoints = List.<Endpoint>of();
         var ports = List.<Port>of();
         var object = in.object(FIELDS);
-        for (int field = object.next(); field >= 0; field = object.next()) {
-            if (in.takeNull()) {
-                continue;
-            }
+        for (int field = next(object, in); field >= 0; field = next(object, in)) {
             switch (field) {
                 case 0 -> metadata = readMetadata(in);
                 case 1 -> addressType = in.string();
@@ -155,15 +153,21 @@ record Slice(
                 ports);
     }
 
+    /** The next field whose value is not null; negative at the end of the object. */
+    private static int next(JsonObject object, JsonReader in) {
+        int field = object.next();
+        while (field >= 0 && in.takeNull()) {
+            field = object.next();
+        }
+        return field;
+    }
+
     private static Metadata readMetadata(JsonReader in) {
         var name = "";
         var labels = Map.<String, String>of();
         var version = "";
         var object = in.object(METADATA);
-        for (int field = object.next(); field >= 0; field = object.next()) {
-            if (in.takeNull()) {
-                continue;
-            }
+        for (int field = next(object, in); field >= 0; field = next(object, in)) {
             switch (field) {
                 case 0 -> name = in.string();
                 case 1 -> labels = in.map(JsonReader::string);
@@ -178,10 +182,7 @@ record Slice(
         var conditions = Conditions.READY;
         var pod = "";
         var object = in.object(ENDPOINT);
-        for (int field = object.next(); field >= 0; field = object.next()) {
-            if (in.takeNull()) {
-                continue;
-            }
+        for (int field = next(object, in); field >= 0; field = next(object, in)) {
             switch (field) {
                 case 0 -> addresses.addAll(in.list(JsonReader::string));
                 case 1 -> conditions = readConditions(in);
@@ -197,10 +198,7 @@ record Slice(
         var isServing = true;
         var isTerminating = false;
         var object = in.object(CONDITIONS);
-        for (int field = object.next(); field >= 0; field = object.next()) {
-            if (in.takeNull()) {
-                continue;
-            }
+        for (int field = next(object, in); field >= 0; field = next(object, in)) {
             switch (field) {
                 case 0 -> isReady = in.booleanValue();
                 case 1 -> isServing = in.booleanValue();
@@ -224,10 +222,7 @@ record Slice(
         var number = 0;
         var protocol = "";
         var object = in.object(PORT);
-        for (int field = object.next(); field >= 0; field = object.next()) {
-            if (in.takeNull()) {
-                continue;
-            }
+        for (int field = next(object, in); field >= 0; field = next(object, in)) {
             switch (field) {
                 case 0 -> name = in.string();
                 case 1 -> number = in.intValue();

@@ -39,7 +39,7 @@ record AnnouncedInstance(
 
     private static Optional<AnnouncedInstance> of(
             ResourceRecord.Place place, List<ResourceRecord> records) {
-        var text = text(place.name(), records);
+        var text = named(place.name(), ResourceRecord.Text.class, records).findFirst();
         var address = address(place.target(), records);
         if (text.isEmpty() || address.isEmpty() || place.port() == 0) {
             return Optional.empty();
@@ -50,12 +50,11 @@ record AnnouncedInstance(
                         place.name(), address.get(), place.port(), text.get().pieces(), isGone));
     }
 
-    private static Optional<ResourceRecord.Text> text(String name, List<ResourceRecord> records) {
+    private static <T extends ResourceRecord> Stream<T> named(
+            String name, Class<T> type, List<ResourceRecord> records) {
         return records.stream()
-                .filter(ResourceRecord.Text.class::isInstance)
-                .map(ResourceRecord.Text.class::cast)
-                .filter(text -> text.name().equals(name))
-                .findFirst();
+                .filter(record -> type.isInstance(record) && record.name().equals(name))
+                .map(type::cast);
     }
 
     /** IPv4 before IPv6. */
@@ -68,10 +67,7 @@ record AnnouncedInstance(
 
     /** Skips link-local IPv6 addresses, which are valid on one interface only. */
     private static Stream<InetAddress> addresses(String host, List<ResourceRecord> records) {
-        return records.stream()
-                .filter(ResourceRecord.Host.class::isInstance)
-                .map(ResourceRecord.Host.class::cast)
-                .filter(record -> record.name().equals(host))
+        return named(host, ResourceRecord.Host.class, records)
                 .map(ResourceRecord.Host::address)
                 .filter(each -> each instanceof Inet4Address || !each.isLinkLocalAddress());
     }

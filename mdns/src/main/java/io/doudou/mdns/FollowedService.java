@@ -2,7 +2,6 @@ package io.doudou.mdns;
 
 import io.doudou.registry.Service;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +48,10 @@ final class FollowedService {
 
     /** Ids of the nodes that have not responded since the last query. */
     List<String> silent() {
-        var silent = new ArrayList<String>();
-        nodes.forEach(
-                (id, seen) -> {
-                    if (seen.heardNanos - askedNanos < 0) {
-                        silent.add(id);
-                    }
-                });
-        return silent;
+        return nodes.entrySet().stream()
+                .filter(node -> node.getValue().heardNanos - askedNanos < 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** A node of another program. */

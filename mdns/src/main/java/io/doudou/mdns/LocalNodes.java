@@ -135,14 +135,12 @@ final class LocalNodes {
     private List<ResourceRecord> enumeration(Question question, String domain) {
         var names = services();
         names.add(NodeRecords.LIST);
-        return names.stream()
-                .<ResourceRecord>map(
-                        name ->
-                                new ResourceRecord.Pointer(
-                                        question.name(),
-                                        NodeRecords.TTL,
-                                        NodeRecords.named(name, domain)))
-                .toList();
+        var pointers = new ArrayList<ResourceRecord>();
+        for (var name : names) {
+            var target = NodeRecords.named(name, domain);
+            pointers.add(new ResourceRecord.Pointer(question.name(), NodeRecords.TTL, target));
+        }
+        return pointers;
     }
 
     /** The announcements that are due now. */

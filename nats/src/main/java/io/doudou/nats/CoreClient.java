@@ -49,12 +49,7 @@ final class CoreClient implements Carrier {
 
     @Override
     public void hand(String topic, Message message, Duration timeout) {
-        var subject = Subjects.of(topic);
-        var outgoing =
-                switch (form) {
-                    case HEADERS -> MessageEncoding.write(subject, message).build();
-                    case MICRO -> MessageEncoding.writeJson(subject, message, Map.of()).build();
-                };
+        var outgoing = MessageEncoding.encode(form, Subjects.of(topic), message, Map.of());
         var connection = link.connection(timeout);
         link.requireSize(outgoing);
         connection.publish(outgoing);

@@ -85,12 +85,7 @@ final class JetStreamClient implements Carrier {
 
     private NatsMessage outgoing(String topic, Message message) {
         var id = new UUID(random.nextLong(), random.nextLong()).toString();
-        var fields = Map.of("Nats-Msg-Id", id);
-        var subject = Subjects.of(topic);
-        return switch (form) {
-            case HEADERS -> MessageEncoding.write(subject, message, fields).build();
-            case MICRO -> MessageEncoding.writeJson(subject, message, fields).build();
-        };
+        return MessageEncoding.encode(form, Subjects.of(topic), message, Map.of("Nats-Msg-Id", id));
     }
 
     private void store(String topic, NatsMessage outgoing, Duration left) {

@@ -45,6 +45,15 @@ final class MessageEncoding {
 
     private MessageEncoding() {}
 
+    /** Encodes a message in the format that {@link NatsOptions#FORM} chooses. */
+    static NatsMessage encode(
+            NatsOptions.Form form, String subject, Message message, Map<String, String> ours) {
+        return switch (form) {
+            case HEADERS -> write(subject, message, ours).build();
+            case MICRO -> writeJson(subject, message, ours).build();
+        };
+    }
+
     /** Encodes a message with native NATS headers. */
     static NatsMessage.Builder write(String subject, Message message) {
         return write(subject, message, Map.of());
@@ -63,16 +72,10 @@ final class MessageEncoding {
         }
         var headers = new Headers();
         var isPlain = message.header().entrySet().stream().allMatch(MessageEncoding::isPlain);
-        message.header()
-                .forEach(
-                        (name, value) -> {
-                            if (isPlain) {
-                                headers.put(name, value);
-                            } else {
-                                headers.put(encoded(name), encoded(value));
-                            }
-                        });
-        if (!isPlain) {
+        if (isPlain) {
+            message.header().forEach((name, value) -> headers.put(name, value));
+        } else {
+            message.header().forEach((name, value) -> headers.put(encoded(name), encoded(value)));
             headers.put(ENCODED, PERCENT);
         }
         if (isJson(body)) {

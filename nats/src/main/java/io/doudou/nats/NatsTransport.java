@@ -15,7 +15,6 @@ import io.nats.client.impl.NatsMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -136,26 +135,20 @@ public final class NatsTransport implements Transport {
     public Message call(String address, Message request, Duration limit) {
         requireOpen();
         var timeout = Map.of(TIMEOUT, Long.toString(limit.toNanos()));
-        var outgoing =
-                switch (form) {
-                    case HEADERS -> MessageEncoding.write(address, request, timeout);
-                    case MICRO -> MessageEncoding.writeJson(address, request, timeout);
-                };
-        return MessageEncoding.read(request(address, outgoing.build(), limit));
+        var outgoing = MessageEncoding.encode(form, address, request, timeout);
+        return MessageEncoding.read(request(address, outgoing, limit));
     }
 
     private io.nats.client.Message request(String address, NatsMessage outgoing, Duration limit) {
         var response = lateNodes.call(limit, left -> requests.send(outgoing, left));
-        reason(response, REFUSED)
-                .ifPresent(
-                        reason -> {
-                            throw new Unreachable(address + " takes no calls: " + reason);
-                        });
-        reason(response, FAILED)
-                .ifPresent(
-                        reason -> {
-                            throw new Unknown(address + ": the call failed there: " + reason);
-                        });
+        var refusal = MessageEncoding.field(response, REFUSED);
+        if (!refusal.isEmpty()) {
+            throw new Unreachable(address + " takes no calls: " + refusal);
+        }
+        var failure = MessageEncoding.field(response, FAILED);
+        if (!failure.isEmpty()) {
+            throw new Unknown(address + ": the call failed there: " + failure);
+        }
         return response;
     }
 
@@ -166,23 +159,16 @@ public final class NatsTransport implements Transport {
         try {
             var outgoing = MessageEncoding.write(address, opening, Map.of(OPENS, here.subject()));
             var response = request(address, outgoing.build(), limit);
-            here.setPeer(
-                    reason(response, OPENED)
-                            .orElseThrow(
-                                    () ->
-                                            new Unknown(
-                                                    address
-                                                            + " supports calls only, not"
-                                                            + " streams")));
+            var peer = MessageEncoding.field(response, OPENED);
+            if (peer.isEmpty()) {
+                throw new Unknown(address + " supports calls only, not streams");
+            }
+            here.setPeer(peer);
             return here.talk();
         } catch (RuntimeException unopened) {
             here.closed();
             throw unopened;
         }
-    }
-
-    private static Optional<String> reason(io.nats.client.Message response, String field) {
-        return Optional.of(MessageEncoding.field(response, field)).filter(text -> !text.isEmpty());
     }
 
     @Override

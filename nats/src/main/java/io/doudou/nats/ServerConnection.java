@@ -477,13 +477,8 @@ final class ServerConnection implements AutoCloseable {
         var size = message.getData().length + (headers == null ? 0 : headers.serializedLength());
         if (most > 0 && size > most) {
             throw new IllegalArgumentException(
-                    "the message has "
-                            + size
-                            + " bytes, but NATS at "
-                            + servers
-                            + " takes "
-                            + most
-                            + ": raise its max_payload");
+                    "the message has %s bytes, but NATS at %s takes %s: raise its max_payload"
+                            .formatted(size, servers, most));
         }
     }
 

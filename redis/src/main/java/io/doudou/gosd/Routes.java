@@ -23,12 +23,10 @@ final class Routes {
     /** Replaces all routes by those of a list. */
     void replace(Map<String, String> list) {
         var urls = new TreeMap<String, List<String>>();
-        new TreeMap<>(list)
-                .forEach(
-                        (name, url) ->
-                                urls.computeIfAbsent(
-                                                UniqueName.service(name), key -> new ArrayList<>())
-                                        .add(url));
+        for (var entry : new TreeMap<>(list).entrySet()) {
+            var service = UniqueName.service(entry.getKey());
+            urls.computeIfAbsent(service, key -> new ArrayList<>()).add(entry.getValue());
+        }
         var next = new TreeMap<String, Route>();
         urls.forEach((service, each) -> next.put(service, route(service, each)));
         positions.keySet().retainAll(urls.keySet());

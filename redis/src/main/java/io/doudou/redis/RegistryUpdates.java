@@ -52,8 +52,7 @@ final class RegistryUpdates {
         var nextRead = new HashMap<Entry, Optional<Service>>();
         var next = new LinkedHashMap<NodeKey, Service>();
         for (var entry : listing.entries().values()) {
-            var service = read.containsKey(entry) ? read.get(entry) : read(entry);
-            var known = service == null ? Optional.<Service>empty() : service;
+            var known = read.computeIfAbsent(entry, RegistryUpdates::read);
             nextRead.put(entry, known);
             // When a node has several entries, the latest one has its present
             // address.

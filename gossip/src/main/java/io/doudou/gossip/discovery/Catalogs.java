@@ -100,7 +100,7 @@ final class Catalogs {
         var parts = new ArrayList<Catalog>();
         int room = STATE_BYTES_MAX - 1;
         for (var catalog : ordered(self)) {
-            int bytes = JsonWriter.write(codec(), catalog).length + 1;
+            int bytes = JsonWriter.write(Catalogs::writeCatalog, catalog).length + 1;
             if (bytes <= room) {
                 parts.add(catalog);
                 room -= bytes;
@@ -110,13 +110,13 @@ final class Catalogs {
             // Also one that can never fit, or it would hold back those behind it.
             byMember.putLast(catalog.member, catalog);
         }
-        return parts.isEmpty() ? new byte[0] : JsonWriter.write(listCodec(), parts);
+        return parts.isEmpty() ? new byte[0] : JsonWriter.write(Catalogs::writeCatalogs, parts);
     }
 
     /** The catalog of one member as user state; empty while there is none. */
     Optional<byte[]> alone(String member) {
         return Optional.ofNullable(byMember.get(member))
-                .map(catalog -> JsonWriter.write(listCodec(), List.of(catalog)));
+                .map(catalog -> JsonWriter.write(Catalogs::writeCatalogs, List.of(catalog)));
     }
 
     private List<Catalog> ordered(String self) {
@@ -132,17 +132,13 @@ final class Catalogs {
             return List.of();
         }
         var problems = new Problems();
-        var catalogs = JsonReader.read(state, "state", listCodec(), problems);
+        var catalogs =
+                JsonReader.read(state, "state", in -> in.list(Catalogs::readCatalog), problems);
         return problems.count() > 0 ? List.of() : catalogs;
     }
 
-    private static JsonCodec<List<Catalog>> listCodec() {
-        return JsonCodec.of(
-                in -> in.list(codec()::read), (out, all) -> out.list(all, codec()::write));
-    }
-
-    private static JsonCodec<Catalog> codec() {
-        return JsonCodec.of(Catalogs::readCatalog, Catalogs::writeCatalog);
+    private static void writeCatalogs(JsonWriter out, List<Catalog> catalogs) {
+        out.list(catalogs, Catalogs::writeCatalog);
     }
 
     private static void writeCatalog(JsonWriter out, Catalog catalog) {

@@ -70,7 +70,7 @@ public final class GossipRegistry implements Registry {
     private final InstantSource clock;
     private final Registry view = Registry.inMemory();
     private final Workers workers = new Workers(Ticker.system());
-    private final OfferExchange exchange = new OfferExchange(new FromOthers(), workers);
+    private final OfferExchange exchange = new OfferExchange(this::received, workers);
 
     /** Keeps a registration from overtaking the leave of a deregistration. Taken before this. */
     private final Object registering = new Object();
@@ -295,6 +295,16 @@ public final class GossipRegistry implements Registry {
         }
     }
 
+    /** Handles a message of another member. */
+    private void received(byte[] message) {
+        OfferQuestion.read(message).ifPresent(this::answer);
+        ReachMessage.read(message).ifPresent(this::tried);
+        var heard = Catalogs.read(message);
+        if (!heard.isEmpty()) {
+            apply(heard);
+        }
+    }
+
     private synchronized void tried(ReachMessage message) {
         var here = joined;
         if (closed || here == null) {
@@ -412,25 +422,6 @@ public final class GossipRegistry implements Registry {
 
     /** The cluster that this node has joined, and its offer there. */
     private record Joined(Cluster cluster, LocalOffer offer) {}
-
-    /** Handles messages of other members. */
-    private final class FromOthers implements OfferExchange.Hearer {
-
-        @Override
-        public void heard(List<Catalogs.Catalog> catalogs) {
-            apply(catalogs);
-        }
-
-        @Override
-        public void asked(OfferQuestion question) {
-            answer(question);
-        }
-
-        @Override
-        public void tried(ReachMessage message) {
-            GossipRegistry.this.tried(message);
-        }
-    }
 
     /** Another member, and its metadata. */
     private record Seen(Member member, NodeMeta meta) {

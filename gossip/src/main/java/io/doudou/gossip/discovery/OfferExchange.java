@@ -5,9 +5,9 @@ import io.doudou.gossip.wire.Bytes;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 
-import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
 
 /**
  * Passes messages from the event loop of the cluster, which must not wait, to the registry, which
@@ -23,8 +23,12 @@ final class OfferExchange implements ClusterApplication, AutoCloseable {
     private final Worker reader;
     private volatile Bytes local = Bytes.NIL;
 
-    OfferExchange(Hearer hearer, Workers workers) {
-        this.reader = workers.create("gossip-offers", () -> read(waiting.take().toArray(), hearer));
+    /**
+     * @param receiver gets each message of another member, on the reading thread
+     */
+    OfferExchange(Consumer<byte[]> receiver, Workers workers) {
+        this.reader =
+                workers.create("gossip-offers", () -> receiver.accept(waiting.take().toArray()));
         reader.start();
     }
 
@@ -49,27 +53,8 @@ final class OfferExchange implements ClusterApplication, AutoCloseable {
         waiting.offer(payload);
     }
 
-    private static void read(byte[] message, Hearer hearer) {
-        OfferQuestion.read(message).ifPresent(hearer::asked);
-        ReachMessage.read(message).ifPresent(hearer::tried);
-        var catalogs = Catalogs.read(message);
-        if (!catalogs.isEmpty()) {
-            hearer.heard(catalogs);
-        }
-    }
-
     @Override
     public void close() {
         reader.close();
-    }
-
-    /** Receives messages of other members. */
-    interface Hearer {
-
-        void heard(List<Catalogs.Catalog> catalogs);
-
-        void asked(OfferQuestion question);
-
-        void tried(ReachMessage message);
     }
 }

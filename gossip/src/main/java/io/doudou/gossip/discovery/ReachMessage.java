@@ -8,6 +8,7 @@ import io.doudou.fault.Problems;
 import io.doudou.plugin.Reach;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A request to check whether the services of a member can be called at their announced address, or
@@ -75,11 +76,6 @@ record ReachMessage(String asker, String helper, Optional<Reach> reach) {
 
     /** Unknown values, which a later release may send, are ignored. */
     private static Optional<Reach> known(String name) {
-        for (var reach : Reach.values()) {
-            if (reach.name().equals(name)) {
-                return Optional.of(reach);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(Reach.values()).filter(reach -> reach.name().equals(name)).findFirst();
     }
 }

@@ -92,9 +92,7 @@ public final class StreamCodec {
             }
             case UserMessage user ->
                     atMost(limits.userMessageBytesMax(), user.payload().length(), "user message");
-            case Ping ignored -> {}
-            case Ack ignored -> {}
-            case ErrorReply ignored -> {}
+            case Ping _, Ack _, ErrorReply _ -> {}
         }
     }
 

@@ -84,8 +84,7 @@ public record TextPayload(
     }
 
     private static byte[] deflated(byte[] json) {
-        var deflater = new Deflater(Deflater.BEST_COMPRESSION);
-        try {
+        try (var deflater = new Deflater(Deflater.BEST_COMPRESSION)) {
             deflater.setInput(json);
             deflater.finish();
             var out = new ByteArrayOutputStream();
@@ -94,14 +93,11 @@ public record TextPayload(
                 out.write(buffer, 0, deflater.deflate(buffer));
             }
             return out.toByteArray();
-        } finally {
-            deflater.end();
         }
     }
 
     private static byte[] inflated(byte[] zlib) {
-        var inflater = new Inflater();
-        try {
+        try (var inflater = new Inflater()) {
             inflater.setInput(zlib);
             var out = new ByteArrayOutputStream();
             var buffer = new byte[BUFFER_BYTES];
@@ -116,8 +112,6 @@ public record TextPayload(
             return out.toByteArray();
         } catch (DataFormatException wrong) {
             throw new Malformed("a TXT record is not compressed by zlib", wrong);
-        } finally {
-            inflater.end();
         }
     }
 }

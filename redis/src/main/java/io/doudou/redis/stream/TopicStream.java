@@ -164,16 +164,12 @@ public final class TopicStream {
 
     private List<StreamMessage> claimed(
             Member member, Duration idle, Map<String, Long> deliveries) {
-        var taken = entries(redis.ask(claim(member, idle).addAll(deliveries.keySet())));
-        return taken.stream()
-                .map(
-                        each ->
-                                new StreamMessage(
-                                        each.id(),
-                                        each.header(),
-                                        each.body(),
-                                        1 + deliveries.getOrDefault(each.id(), 0L)))
-                .toList();
+        var taken = new ArrayList<StreamMessage>();
+        for (var each : entries(redis.ask(claim(member, idle).addAll(deliveries.keySet())))) {
+            long count = 1 + deliveries.getOrDefault(each.id(), 0L);
+            taken.add(new StreamMessage(each.id(), each.header(), each.body(), count));
+        }
+        return taken;
     }
 
     private Command claim(Member member, Duration idle) {
