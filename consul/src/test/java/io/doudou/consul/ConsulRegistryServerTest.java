@@ -31,19 +31,16 @@ class ConsulRegistryServerTest {
             acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
             """;
 
+    private static final Service USERS =
+            Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060")));
+
     @AutoClose private ConsulServer server;
 
     @Test
     void theRegistrationMatchesThatOfGoMicro() {
         server = ConsulServer.start();
         try (var registry = open(server.settings())) {
-            registry.register(
-                    new Service(
-                            "greeter",
-                            "1.0.0",
-                            Map.of(),
-                            List.of(),
-                            List.of(node("greeter-7", "http://127.0.0.1:6060/api"))));
+            registry.register(greeter("1.0.0", node("greeter-7", "http://127.0.0.1:6060/api")));
             var told = server.get("/v1/agent/service/greeter-7");
             assertThat(told)
                     .contains(
@@ -75,15 +72,8 @@ class ConsulRegistryServerTest {
             seen(watch, 2);
             assertThat(registry.lookup("greeter"))
                     .containsExactlyInAnyOrder(
-                            new Service(
-                                    "greeter",
-                                    "1.0.0",
-                                    Map.of(),
-                                    List.of(),
-                                    List.of(new Node("old", "10.0.0.7:80", Map.of("zone", "b")))),
-                            Service.of(
-                                    "greeter",
-                                    List.of(new Node("bare", "127.0.0.1", Map.of("zone", "c")))));
+                            greeter("1.0.0", new Node("old", "10.0.0.7:80", Map.of("zone", "b"))),
+                            greeter("", new Node("bare", "127.0.0.1", Map.of("zone", "c"))));
             server.put("/v1/agent/check/pass/service:sick", "");
             seen(watch, 3);
         }
@@ -116,12 +106,11 @@ class ConsulRegistryServerTest {
     @Test
     void anAgentThatForgotEverythingKnowsTheNodesAgainWithinFiveSeconds() throws Exception {
         server = ConsulServer.start();
-        var users = Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060")));
         try (var registry = open(server.settings());
                 var other = open(server.settings());
                 var watch = other.watch("users")) {
-            registry.register(users);
-            assertThat(seen(watch, 1)).containsExactly(users);
+            registry.register(USERS);
+            assertThat(seen(watch, 1)).containsExactly(USERS);
             server.kill();
             assertThatThrownBy(() -> other.lookup("users"))
                     .isInstanceOf(Unreachable.class)
@@ -144,13 +133,12 @@ class ConsulRegistryServerTest {
     @Test
     void aProgramStartsWhileTheAgentIsDown() throws Exception {
         server = ConsulServer.prepare();
-        var users = Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060")));
         try (var registry = open(server.settings());
                 var watch = registry.watch("users")) {
-            registry.register(users);
+            registry.register(USERS);
             assertThatThrownBy(() -> registry.lookup("users")).isInstanceOf(Unreachable.class);
             server.begin();
-            assertThat(seen(watch, 1)).containsExactly(users);
+            assertThat(seen(watch, 1)).containsExactly(USERS);
         }
     }
 
@@ -158,14 +146,13 @@ class ConsulRegistryServerTest {
     void aRefusalSaysWhichTokenIsMissing() {
         server = ConsulServer.start(CLOSED);
         server.await("/v1/acl/token/self?token=root", "AccessorID");
-        var users = Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060")));
         try (var stranger = open(server.settings())) {
-            assertThatThrownBy(() -> stranger.register(users))
+            assertThatThrownBy(() -> stranger.register(USERS))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("403", "GDD_CONSUL_TOKEN", "users-1");
         }
         try (var known = open(server.settings().with(ConsulOptions.TOKEN, "root"))) {
-            known.register(users);
+            known.register(USERS);
             assertThat(server.get("/v1/agent/services?token=root")).contains("users-1");
         }
     }
@@ -179,7 +166,7 @@ class ConsulRegistryServerTest {
                         .replaceAll("(?s).*\"SecretID\":\\s*\"([^\"]+)\".*", "$1");
         try (var known = open(server.settings().with(ConsulOptions.TOKEN, "root"));
                 var blind = open(server.settings().with(ConsulOptions.TOKEN, token))) {
-            known.register(Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060"))));
+            known.register(USERS);
             assertThatThrownBy(() -> blind.lookup("users"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_CONSUL_TOKEN");
@@ -209,8 +196,7 @@ class ConsulRegistryServerTest {
             try (var one = new Socket("127.0.0.1", port);
                     var other = new Socket("127.0.0.1", port)) {
                 assertThat(List.of(one, other)).allMatch(Socket::isConnected);
-                registry.register(
-                        Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060"))));
+                registry.register(USERS);
             }
             server.await("/v1/agent/services", "users-1");
         }
@@ -225,8 +211,7 @@ class ConsulRegistryServerTest {
         server.await("/v1/agent/self", "Config");
         var settings = server.settings().with(ConsulOptions.TIMEOUT, Duration.ofSeconds(2));
         try (var registry = open(settings)) {
-            registry.register(
-                    Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060"))));
+            registry.register(USERS);
             assertThat(server.get("/v1/agent/services")).contains("users-1");
             assertThatThrownBy(() -> registry.lookup("users"))
                     .isInstanceOf(Unreachable.class)
@@ -236,6 +221,10 @@ class ConsulRegistryServerTest {
 
     private static Registry open(Settings settings) {
         return new ConsulRegistry(settings, Ticker.system(), new Random(1));
+    }
+
+    private static Service greeter(String version, Node node) {
+        return new Service("greeter", version, Map.of(), List.of(), List.of(node));
     }
 
     private static Node node(String id, String address) {

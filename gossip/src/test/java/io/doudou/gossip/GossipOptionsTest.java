@@ -137,13 +137,7 @@ class GossipOptionsTest {
 
     @Test
     void theOwnAddressMustBeAllowedItself() {
-        assertThatThrownBy(
-                        () ->
-                                config(
-                                        "GDD_MEM_BIND",
-                                        "127.0.0.1",
-                                        "GDD_MEM_CIDRS_ALLOWED",
-                                        "10.0.0.0/8"))
+        assertThatThrownBy(() -> config("GDD_MEM_CIDRS_ALLOWED", "10.0.0.0/8"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("GDD_MEM_CIDRS_ALLOWED");
     }

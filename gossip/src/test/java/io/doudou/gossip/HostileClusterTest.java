@@ -1,6 +1,5 @@
 package io.doudou.gossip;
 
-import static io.doudou.gossip.Outsider.hex;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.doudou.gossip.wire.Bytes;
+import io.doudou.gossip.wire.Hex;
 import io.doudou.option.Settings;
 import io.doudou.testkit.ManualTicker;
 
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 @Timeout(60)
 class HostileClusterTest {
 
-    private static final byte[] KEY = hex("000102030405060708090a0b0c0d0e0f");
+    private static final byte[] KEY = Hex.bytes("000102030405060708090a0b0c0d0e0f");
     private static final String EMPTY_LZW = "09 82 a4416c676f 00 a3427566 a3 000302";
     private static final String PING = "00 81 a55365714e6f 05";
 
@@ -87,21 +87,19 @@ class HostileClusterTest {
     Stream<DynamicTest> inputThatCrashedOrFooledMemberlistIsSurvived() {
         return Vectors.part("hostile_input").list().stream()
                 .map(one -> one.get("case").text())
-                .map(
-                        name ->
-                                DynamicTest.dynamicTest(
-                                        name,
-                                        () -> {
-                                            attack(name);
-                                            theNodeStillAnswersAndKnowsNobodyElse();
-                                        }));
+                .map(name -> DynamicTest.dynamicTest(name, () -> survive(name)));
+    }
+
+    private void survive(String name) throws Exception {
+        attack(name);
+        theNodeStillAnswersAndKnowsNobodyElse();
     }
 
     private static void attack(String name) throws Exception {
         switch (name) {
-            case "udp-empty-compound-part" -> outsider.send(hex("07 01 0000"));
-            case "udp-compress-empty-payload" -> outsider.send(hex(EMPTY_LZW));
-            case "tcp-compress-empty-payload" -> refused(hex(EMPTY_LZW));
+            case "udp-empty-compound-part" -> outsider.send(Hex.bytes("07 01 0000"));
+            case "udp-compress-empty-payload" -> outsider.send(Hex.bytes(EMPTY_LZW));
+            case "tcp-compress-empty-payload" -> refused(Hex.bytes(EMPTY_LZW));
             case "udp-alive-Vsn-2-bytes" -> outsider.send(alive().versions("a2 0105").bytes());
             case "udp-alive-Vsn-5-bytes" ->
                     outsider.send(alive().versions("a5 0105020000").bytes());
@@ -116,20 +114,20 @@ class HostileClusterTest {
             case "udp-alive-meta-2000-bytes" ->
                     outsider.send(alive().meta("da07d0" + "61".repeat(2000)).bytes());
             case "udp-ping-without-Node" -> {
-                outsider.send(hex(PING));
+                outsider.send(Hex.bytes(PING));
                 assertThat(outsider.receive(3000)).isPresent();
             }
             case "udp-ping-other-Node" -> {
-                outsider.send(hex("00 82 a44e6f6465 a5 6f74686572 a55365714e6f 05"));
+                outsider.send(Hex.bytes("00 82 a44e6f6465 a5 6f74686572 a55365714e6f 05"));
                 assertThat(outsider.receive(200)).isEmpty();
             }
-            case "tcp-crc-wrapper" -> refused(hex("0c 00000000" + PING));
+            case "tcp-crc-wrapper" -> refused(Hex.bytes("0c 00000000" + PING));
             case "tcp-two-pings-on-one-stream" ->
-                    assertThat(outsider.ask(hex(PING + PING.replace("05", "06"))))
-                            .isEqualTo(hex("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
+                    assertThat(outsider.ask(Hex.bytes(PING + PING.replace("05", "06"))))
+                            .isEqualTo(Hex.bytes("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
             case "tcp-ping-byte-by-byte" ->
-                    assertThat(outsider.askSlowly(hex(PING)))
-                            .isEqualTo(hex("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
+                    assertThat(outsider.askSlowly(Hex.bytes(PING)))
+                            .isEqualTo(Hex.bytes("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
             case "tcp-silent-connection" -> {
                 try (var silent = outsider.connect()) {
                     assertThat(Outsider.readAll(silent)).isEmpty();
@@ -155,13 +153,13 @@ class HostileClusterTest {
                 answeredWithTable(exchangeOf("00"));
             }
             case "tcp-pushpull-dead-entry-without-Vsn" -> answeredWithTable(exchange("02", "c0"));
-            case "tcp-label-header-truncated" -> refused(hex("f4 05 61"));
+            case "tcp-label-header-truncated" -> refused(Hex.bytes("f4 05 61"));
             default -> throw new AssertionError("a case without its attack: " + name);
         }
     }
 
     private static void assertKeyedAnswers() {
-        var ping = Outsider.encrypted(1, KEY, hex(PING), new byte[0]);
+        var ping = Outsider.encrypted(1, KEY, Hex.bytes(PING), new byte[0]);
         keyHolder.send(ping);
         assertThat(keyHolder.receive(3000)).as("the node with the key answers").isPresent();
     }
@@ -186,7 +184,7 @@ class HostileClusterTest {
 
     private static void allPartsArrive() throws InterruptedException {
         MESSAGES.clear();
-        outsider.send(hex("07 82" + "0002".repeat(130) + "0861".repeat(130)));
+        outsider.send(Hex.bytes("07 82" + "0002".repeat(130) + "0861".repeat(130)));
         for (var i = 0; i < 130; i++) {
             assertThat(MESSAGES.poll(3, TimeUnit.SECONDS)).isEqualTo("a");
         }
@@ -199,7 +197,7 @@ class HostileClusterTest {
             for (var i = 0; i < 300; i++) {
                 slow.add(outsider.connect());
                 if (i % 3 != 0) {
-                    slow.getLast().getOutputStream().write(hex("06 83"));
+                    slow.getLast().getOutputStream().write(Hex.bytes("06 83"));
                 }
             }
             // Further connections from this address are refused; other addresses are served.
@@ -208,7 +206,7 @@ class HostileClusterTest {
                 honest.bind(new InetSocketAddress(elsewhere, 0));
                 honest.connect(address(node), 3000);
                 honest.setSoTimeout(3000);
-                honest.getOutputStream().write(hex(PING));
+                honest.getOutputStream().write(Hex.bytes(PING));
                 assertThat(Outsider.readAll(honest)).isNotEmpty();
             }
             assertThat(node.stats().connectionsAccepted())
@@ -227,9 +225,9 @@ class HostileClusterTest {
                 List.of(
                         "a54e6f646573 ce40000000 ac5573657253746174654c656e 00",
                         "a54e6f646573 00 ac5573657253746174654c656e ce40000000")) {
-            refused(hex("06 83 a44a6f696e c3" + announced));
+            refused(Hex.bytes("06 83 a44a6f696e c3" + announced));
         }
-        refused(hex("08 81 aa557365724d73674c656e ce40000000"));
+        refused(Hex.bytes("08 81 aa557365724d73674c656e ce40000000"));
     }
 
     @Test
@@ -268,7 +266,7 @@ class HostileClusterTest {
         var stream = sender.connect();
         var bytes = mebibytes << 20;
         var out = stream.getOutputStream();
-        out.write(hex("08 81 aa557365724d73674c656e ce %08x".formatted(bytes)));
+        out.write(Hex.bytes("08 81 aa557365724d73674c656e ce %08x".formatted(bytes)));
         out.write(new byte[bytes - 1]);
         return stream;
     }
@@ -290,18 +288,17 @@ class HostileClusterTest {
 
     @Test
     void aKeyOrAnAllowListKeepsForgedMembersOut() {
-        var elsewhere = settings().with(GossipOptions.CIDRS_ALLOWED, "127.3.0.0/16");
-        try (var walled =
-                        Cluster.with(
-                                        elsewhere
-                                                .with(GossipOptions.BIND, "127.3.0.1")
-                                                .with(GossipOptions.NAME, "walled"))
-                                .start();
+        var elsewhere =
+                settings()
+                        .with(GossipOptions.CIDRS_ALLOWED, "127.3.0.0/16")
+                        .with(GossipOptions.BIND, "127.3.0.1")
+                        .with(GossipOptions.NAME, "walled");
+        try (var walled = Cluster.with(elsewhere).start();
                 var forger = new Outsider(address(keyed))) {
             forger.send(alive().bytes());
             try (var other = new Outsider(address(walled), InetAddress.ofLiteral("127.4.0.1"))) {
                 other.send(alive().bytes());
-                other.send(hex(PING));
+                other.send(Hex.bytes(PING));
                 assertThat(other.receive(300)).isEmpty();
             }
 
@@ -318,7 +315,7 @@ class HostileClusterTest {
                 var reflector = new Outsider(address(victim))) {
             var port = "cd%04x".formatted(target.address().getPort());
             var ping =
-                    hex(
+                    Hex.bytes(
                             "00 85 a44e6f6465 a0 a55365714e6f 05 aa536f7572636541646472 a47f000001"
                                     + "aa536f757263654e6f6465 a174 aa536f75726365506f7274"
                                     + port);
@@ -385,18 +382,19 @@ class HostileClusterTest {
         for (var i = 0; i < depth; i++) {
             packet = "0701%04x".formatted(packet.length() / 2) + packet;
         }
-        return hex(packet);
+        return Hex.bytes(packet);
     }
 
     private static byte[] exchangeOf(String nodes) {
-        return hex("06 83 a44a6f696e c2 a54e6f646573" + nodes + "ac5573657253746174654c656e 00");
+        return Hex.bytes(
+                "06 83 a44a6f696e c2 a54e6f646573" + nodes + "ac5573657253746174654c656e 00");
     }
 
     private static byte[] exchange(String state, String versions) {
         var out = new ByteArrayOutputStream();
         out.writeBytes(exchangeOf("01"));
         out.writeBytes(
-                hex(
+                Hex.bytes(
                         "87 a441646472 a4 7f000001 ab496e6361726e6174696f6e 01 a44d657461 c0"
                                 + "a44e616d65 a4 62657461 a4506f7274 cd1f0a a55374617465"
                                 + state
@@ -438,7 +436,7 @@ class HostileClusterTest {
         }
 
         byte[] bytes() {
-            return hex(
+            return Hex.bytes(
                     "04 86 a441646472 %s ab496e6361726e6174696f6e %s a44d657461 %s a44e6f6465 %s a4506f7274 cd1f0a a356736e %s"
                             .formatted(address, incarnation, meta, name, versions));
         }

@@ -47,12 +47,12 @@ class MembershipTest {
     private static final byte CHECKSUM = 12;
     private static final byte COMPOUND = 7;
 
+    private Rig rig = new Rig(Profile.STANDARD);
+
     // ---- start and announcement
 
     @Test
     void aNodeBeginsWithIncarnationOneAndIsItsOwnFirstMember() {
-        var rig = new Rig(Profile.STANDARD);
-
         assertThat(rig.alpha.self().incarnation()).isEqualTo(1);
         assertThat(rig.events(MemberJoined.class)).hasSize(1);
         assertThat(rig.alpha.members()).hasSize(1);
@@ -60,7 +60,6 @@ class MembershipTest {
 
     @Test
     void aNodeThatIsAloneHardlyEverWakes() {
-        var rig = new Rig(Profile.STANDARD);
         int wakes = 0;
         long end = rig.now + Duration.ofSeconds(60).toNanos();
         while (rig.alpha.nextWakeNanos() < end) {
@@ -75,7 +74,7 @@ class MembershipTest {
 
     @Test
     void changesAreGossipedAtOnceUpToTheLimitAndWithAChecksum() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         rig.receive(BETA, Rig.alive("delta", 9, 1));
         long told = rig.now;
         rig.run(Duration.ofSeconds(5), false);
@@ -90,7 +89,7 @@ class MembershipTest {
     @Test
     void theDeadAndTheNodeItselfCountInTheLimit() {
         var names = IntStream.range(0, 9).mapToObj(i -> "node" + i).toArray(String[]::new);
-        var rig = new Rig(Profile.STANDARD).with(names);
+        rig.with(names);
         var multiplier = Profile.STANDARD.retransmitMultiplier();
 
         rig.receive(Rig.address(3), new Dead(1, "node0", "node1"));
@@ -103,7 +102,7 @@ class MembershipTest {
 
     @Test
     void pingsAndAcksHaveNoChecksumAndPiggybackGossip() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(Rig.address(9), Rig.alive("delta", 9, 1));
         rig.receive(BETA, new Ping(5, "alpha", Source.NONE));
 
@@ -116,7 +115,7 @@ class MembershipTest {
 
     @Test
     void gossipIsRoundRobinSoThatASmallClusterMissesNoMember() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma", "delta", "epsilon", "zeta");
+        rig.with("beta", "gamma", "delta", "epsilon", "zeta");
         rig.receive(BETA, Rig.alive("eta", 9, 1));
         rig.run(Duration.ofMillis(400), false);
 
@@ -126,7 +125,7 @@ class MembershipTest {
 
     @Test
     void anUpdateOfMetadataIsANewIncarnation() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.alpha.updateMeta(rig.now, Bytes.of("new"));
         rig.run(Duration.ofSeconds(1), false);
 
@@ -141,7 +140,7 @@ class MembershipTest {
 
     @Test
     void aSuspicionIsRefutedWithTheNextIncarnationAndTheAccuserHearsItFirst() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         rig.receive(BETA, new Suspect(1, "alpha", "beta"));
 
         assertThat(rig.alpha.self().incarnation()).isEqualTo(2);
@@ -152,7 +151,7 @@ class MembershipTest {
 
     @Test
     void aMissedRefutationIsSentAgain() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, new Suspect(1, "alpha", "beta"));
         rig.run(Duration.ofSeconds(20), false);
         rig.forget();
@@ -165,7 +164,7 @@ class MembershipTest {
 
     @Test
     void aClaimAboutTheLastIncarnationIsSurfacedBecauseNothingCanRefuteIt() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, new Dead(0xFFFF_FFFFL, "alpha", "mallory"));
 
         assertThat(rig.notices(IncarnationsExhausted.class)).hasSize(1);
@@ -175,7 +174,7 @@ class MembershipTest {
 
     @Test
     void aSuspectThatObjectsRecovers() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         rig.receive(Rig.address(3), new Suspect(1, "beta", "gamma"));
         rig.receive(BETA, Rig.alive("beta", 2, 2));
 
@@ -185,7 +184,7 @@ class MembershipTest {
 
     @Test
     void anEndedSuspicionCausesNoLaterDeath() {
-        var rig = new Rig(Profile.LAN).with("beta", "gamma");
+        rig = new Rig(Profile.LAN).with("beta", "gamma");
         rig.receive(Rig.address(3), new Suspect(1, "beta", "gamma"));
         rig.run(Duration.ofMillis(3_900), false);
         rig.receive(BETA, Rig.alive("beta", 2, 2));
@@ -204,7 +203,6 @@ class MembershipTest {
 
     @Test
     void anExchangeResponsePrecedesTheMergeAndRepeatsTheJoinFlag() {
-        var rig = new Rig(Profile.STANDARD);
         var theirs = List.of(line("beta", 2, Status.ALIVE));
 
         var joining =
@@ -221,7 +219,7 @@ class MembershipTest {
 
     @Test
     void anEmptyExchangeGetsAResponse() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         var look = new PushPull(false, List.of(), Bytes.NIL);
 
         var answer = rig.alpha.streamReceived(rig.now, Rig.address(99), look);
@@ -231,7 +229,7 @@ class MembershipTest {
 
     @Test
     void everyLineOfAnExchangeHasValidVersionsThoseOfTheDeadToo() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, new Dead(1, "beta", "gamma"));
         var look = new PushPull(false, List.of(), Bytes.NIL);
 
@@ -243,7 +241,7 @@ class MembershipTest {
 
     @Test
     void theDeadOfAnotherMemberAreOnlySuspectsHere() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         var theirs = List.of(line("beta", 2, Status.DEAD));
 
         rig.alpha.streamReceived(rig.now, Rig.address(3), new PushPull(false, theirs, Bytes.NIL));
@@ -256,7 +254,6 @@ class MembershipTest {
 
     @Test
     void aJoinEndsWithANoticeAndManyChangesTriggerAnotherExchange() {
-        var rig = new Rig(Profile.STANDARD);
         rig.alpha.join(rig.now, BETA);
         var asked = rig.opened.getFirst();
         var lines =
@@ -278,7 +275,7 @@ class MembershipTest {
 
     @Test
     void aLeaveIsSentAtOnceAndReportedWhenItHasSpread() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma", "delta");
+        rig.with("beta", "gamma", "delta");
         rig.alpha.leave(rig.now);
         rig.alpha.leave(rig.now);
 
@@ -290,7 +287,7 @@ class MembershipTest {
 
     @Test
     void aMemberThatLeftStillRespondsAndDoesNotRefuteItsLeave() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.alpha.leave(rig.now);
         rig.run(Duration.ofSeconds(2), false);
         rig.forget();
@@ -303,7 +300,7 @@ class MembershipTest {
 
     @Test
     void newMetadataOfAMemberThatLeftWaitForItsRejoin() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.alpha.leave(rig.now);
         rig.alpha.updateMeta(rig.now, Bytes.of("new"));
         rig.run(Duration.ofSeconds(1), false);
@@ -318,7 +315,7 @@ class MembershipTest {
 
     @Test
     void aMemberThatLeftMayRejoin() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.alpha.leave(rig.now);
         rig.alpha.rejoin(rig.now);
         rig.run(Duration.ofSeconds(1), false);
@@ -329,7 +326,7 @@ class MembershipTest {
 
     @Test
     void theDeadAreForgottenAfterTheGossipWindowAndTheirAddressesTriedAgainAndAgain() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         rig.receive(Rig.address(3), new Dead(1, "beta", "gamma"));
         rig.run(Duration.ofSeconds(60), false);
 
@@ -342,7 +339,6 @@ class MembershipTest {
 
     @Test
     void aSeedWithoutALiveMemberIsTriedAgainAndAgain() {
-        var rig = new Rig(Profile.STANDARD);
         rig.alpha.seeds(List.of(BETA, Rig.ALPHA));
         rig.run(Duration.ofSeconds(60), false);
 
@@ -352,7 +348,7 @@ class MembershipTest {
 
     @Test
     void whileNoSeedIsThereAMemberThatWentAwayIsLookedForEverySecond() {
-        var rig = new Rig(Profile.STANDARD).with("seed", "beta", "gamma");
+        rig.with("seed", "beta", "gamma");
         rig.alpha.seeds(List.of(Rig.address(2)));
         rig.receive(Rig.address(4), new Dead(1, "seed", "gamma"));
         rig.run(Duration.ofSeconds(20), false);
@@ -367,7 +363,6 @@ class MembershipTest {
 
     @Test
     void aNodeThatIsAloneReportsUnknownHostsThatPingItByName() {
-        var rig = new Rig(Profile.STANDARD);
         rig.receive(Rig.address(8), new Ping(1, "", Source.NONE));
         assertThat(rig.knownTo).isEmpty();
         rig.receive(Rig.address(9), new Ping(2, "alpha", Source.NONE));
@@ -378,7 +373,7 @@ class MembershipTest {
 
     @Test
     void aNameComesBackAtAnotherAddressOnceItsOwnerIsDeadForAWhile() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
+        rig.with("beta", "gamma");
         rig.receive(Rig.address(3), new Dead(1, "beta", "gamma"));
         rig.receive(Rig.address(9), Rig.alive("beta", 9, 1));
         assertThat(rig.notices(NameConflict.class)).hasSize(1);
@@ -392,7 +387,7 @@ class MembershipTest {
 
     @Test
     void aConflictIsReportedRarelyAndTheFirstOwnerIsProbedNext() {
-        var rig = new Rig(Profile.STANDARD).with("beta", "gamma", "delta", "epsilon", "zeta");
+        rig.with("beta", "gamma", "delta", "epsilon", "zeta");
         for (int i = 0; i < 20; i++) {
             rig.receive(Rig.address(9), Rig.alive("delta", 9, 1 + i));
         }
@@ -405,7 +400,7 @@ class MembershipTest {
     @Test
     void withProtocolVersionOnePortsOnTheWireAreIgnored() {
         var one = new Versions(1, 5, 1, 0, 0, 0);
-        var rig = new Rig(Profile.STANDARD, Limits.STANDARD, one);
+        rig = new Rig(Profile.STANDARD, Limits.STANDARD, one);
         var host = Host.of((byte) 10, (byte) 0, (byte) 0, (byte) 5);
         rig.receive(
                 BETA, new Alive(1, "beta", new Address(host, 1234), Bytes.NIL, Versions.STANDARD));
@@ -417,7 +412,6 @@ class MembershipTest {
 
     @Test
     void anInvalidMemberHidesOnlyItself() {
-        var rig = new Rig(Profile.STANDARD);
         var good = line("good", 3, Status.ALIVE);
         var bad =
                 List.of(
@@ -440,9 +434,8 @@ class MembershipTest {
 
     @Test
     void aNodeThatWasAloneDoesNotGossipItsFirstList() {
-        var rig = new Rig(Profile.STANDARD);
         rig.alpha.join(rig.now, BETA);
-        answerWith(rig, "beta", "gamma", "delta");
+        answerWith("beta", "gamma", "delta");
 
         rig.run(Duration.ofSeconds(1), false);
 
@@ -451,17 +444,16 @@ class MembershipTest {
 
     @Test
     void aNodeThatJoinsTwoClustersGossipsEachToTheOther() {
-        var rig = new Rig(Profile.STANDARD);
         rig.alpha.join(rig.now, Rig.address(9));
         rig.alpha.join(rig.now, BETA);
-        answerWith(rig, "beta", "gamma", "delta");
+        answerWith("beta", "gamma", "delta");
 
         rig.run(Duration.ofSeconds(1), false);
 
         assertThat(rig.sent(Alive.class)).anyMatch(alive -> isAbout(alive, "gamma"));
     }
 
-    private static void answerWith(Rig rig, String... names) {
+    private void answerWith(String... names) {
         var lines =
                 IntStream.range(0, names.length)
                         .mapToObj(i -> line(names[i], i + 2, Status.ALIVE))
@@ -476,7 +468,6 @@ class MembershipTest {
 
     @Test
     void incompatibleMembersAreReportedAndDoNotAffectOthers() {
-        var rig = new Rig(Profile.STANDARD);
         var serf = state("serf", Rig.address(5), "", 1, new Versions(1, 5, 2, 2, 5, 4));
         var lines = List.of(serf, line("good", 3, Status.ALIVE));
         rig.alpha.streamReceived(rig.now, BETA, new PushPull(true, lines, Bytes.NIL));
@@ -488,7 +479,7 @@ class MembershipTest {
 
     @Test
     void tenThousandForgedMembersDoNotFillTheTable() {
-        var rig = new Rig(Profile.STANDARD, Limits.STANDARD.withMembersMax(100), Versions.STANDARD);
+        rig = new Rig(Profile.STANDARD, Limits.STANDARD.withMembersMax(100), Versions.STANDARD);
         for (int i = 0; i < 10_000; i++) {
             rig.receive(BETA, Rig.alive("forged" + i, i % 200, 1));
         }
@@ -500,7 +491,7 @@ class MembershipTest {
     @Test
     void hostsOutsideOfTheAllowedNetworksAreRefused() {
         var limits = Limits.STANDARD.withNetworks(host -> host.toArray()[3] != 66);
-        var rig = new Rig(Profile.STANDARD, limits, Versions.STANDARD);
+        rig = new Rig(Profile.STANDARD, limits, Versions.STANDARD);
         rig.receive(BETA, Rig.alive("in", 65, 1), Rig.alive("out", 66, 1));
 
         assertThat(rig.alpha.member("in")).isPresent();
@@ -509,7 +500,7 @@ class MembershipTest {
 
     @Test
     void unknownHostsGetOnlyRateLimitedResponses() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, Rig.alive("delta", 9, 1));
         var victim = new Source(Rig.address(200), "victim");
         for (int i = 0; i < 5_000; i++) {
@@ -526,7 +517,7 @@ class MembershipTest {
 
     @Test
     void aPingForAnotherNameIsIgnoredAndOneWithoutANameIsNot() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, new Ping(1, "other", Source.NONE));
         assertThat(rig.sent).isEmpty();
 
@@ -540,7 +531,7 @@ class MembershipTest {
 
     @Test
     void anUnexpectedAckIsIgnored() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         for (int i = 0; i < 1_000; i++) {
             rig.receive(BETA, new Ack(i, Bytes.NIL));
         }
@@ -553,7 +544,7 @@ class MembershipTest {
 
     @Test
     void broadcastsKeepTheirShareOfEveryPacket() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         for (int i = 0; i < 100; i++) {
             rig.receive(BETA, Rig.alive("node" + i, 10 + i, 1));
         }
@@ -568,7 +559,7 @@ class MembershipTest {
 
     @Test
     void aLongMessageToOneMemberTakesAConnection() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.alpha.tell(rig.now, "beta", Bytes.of("short"));
         rig.alpha.tell(rig.now, "beta", Bytes.of(new byte[5_000]));
         rig.alpha.tell(rig.now, "nobody", Bytes.of("lost"));
@@ -579,7 +570,7 @@ class MembershipTest {
 
     @Test
     void applicationMessagesAreDelivered() {
-        var rig = new Rig(Profile.STANDARD).with("beta");
+        rig.with("beta");
         rig.receive(BETA, new UserMessage(Bytes.of("packet")));
         rig.alpha.streamReceived(rig.now, BETA, new UserMessage(Bytes.of("stream")));
         rig.alpha.streamReceived(rig.now, BETA, new UserMessage(Bytes.EMPTY));

@@ -2,6 +2,8 @@ package io.doudou.gossip;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.doudou.gossip.wire.Hex;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,10 +48,6 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    static byte[] hex(String digits) {
-        return HexFormat.of().parseHex(digits.replace(" ", ""));
-    }
-
     /** The address at which it receives responses. */
     InetSocketAddress address() {
         return (InetSocketAddress) socket.getLocalSocketAddress();
@@ -81,7 +79,7 @@ final class Outsider implements AutoCloseable {
     boolean isAnswered() {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var number = "%08x".formatted(++sequence);
-            send(hex("00 81 a5 5365714e6f ce " + number));
+            send(Hex.bytes("00 81 a5 5365714e6f ce " + number));
             var answer = receive(ANSWER_MILLIS);
             while (answer.isPresent()) {
                 if (HexFormat.of().formatHex(answer.get()).contains("a55365714e6fce" + number)) {
@@ -151,7 +149,7 @@ final class Outsider implements AutoCloseable {
 
     /** Encrypts a message for a TCP connection. */
     static byte[] encryptedStream(byte[] key, byte[] plain) {
-        var head = hex("0a %08x".formatted(29 + plain.length));
+        var head = Hex.bytes("0a %08x".formatted(29 + plain.length));
         var out = new ByteArrayOutputStream();
         out.writeBytes(head);
         out.writeBytes(encrypted(1, key, plain, head));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Clusters that have forgotten each other, or never met, merge through a seed's host name. */
 @Timeout(60)
@@ -111,7 +112,7 @@ class ReconnectorTest {
     /** Advances the clock until each cluster lists this many members. */
     private void awaitMembers(Duration limit, int count, Cluster... clusters) {
         var end = ticker.nanos() + limit.toNanos();
-        while (!haveMembers(count, clusters)) {
+        while (!Stream.of(clusters).allMatch(cluster -> present(cluster) == count)) {
             assertThat(ticker.nanos()).as("all meet within %s", limit).isLessThan(end);
             step();
         }
@@ -129,12 +130,7 @@ class ReconnectorTest {
         started.forEach(Cluster::stats);
     }
 
-    private static boolean haveMembers(int count, Cluster... clusters) {
-        for (var cluster : clusters) {
-            if (cluster.members().stream().filter(Member::isPresent).count() != count) {
-                return false;
-            }
-        }
-        return true;
+    private static long present(Cluster cluster) {
+        return cluster.members().stream().filter(Member::isPresent).count();
     }
 }

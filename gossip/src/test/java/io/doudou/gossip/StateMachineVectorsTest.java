@@ -1,5 +1,6 @@
 package io.doudou.gossip;
 
+import static io.doudou.gossip.wire.Codecs.packets;
 import static io.doudou.gossip.wire.Opened.accepted;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,6 @@ import io.doudou.gossip.wire.PacketMessage;
 import io.doudou.gossip.wire.Status;
 import io.doudou.gossip.wire.Suspect;
 import io.doudou.gossip.wire.Versions;
-import io.doudou.gossip.wire.WireLimits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +40,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Every state transition matches the one recorded from memberlist. */
 class StateMachineVectorsTest {
@@ -54,8 +55,7 @@ class StateMachineVectorsTest {
     private static final Bytes M2 = Bytes.of("m2");
     private static final Pattern INCARNATION = Pattern.compile("inc=(\\d+)");
 
-    private final PacketCodec codec =
-            new PacketCodec(Envelope.plain(), WireLimits.STANDARD, new Random(1));
+    private final PacketCodec codec = packets(Envelope.plain());
     private final List<String> events = new ArrayList<>();
     private final BroadcastQueue news = new BroadcastQueue(PacketCodec.PARTS_MAX);
     private final Awareness awareness = new Awareness(8);
@@ -156,16 +156,9 @@ class StateMachineVectorsTest {
         } else if (input.startsWith("dead")) {
             rules.dead(now, new Dead(incarnation, node, from));
         } else if (input.startsWith("push/pull")) {
-            var status = input.replaceAll(".*state=(\\w+).*", "$1").toUpperCase(Locale.ROOT);
-            rules.merge(
-                    now,
-                    new NodeState(
-                            node,
-                            BETA,
-                            M1,
-                            incarnation,
-                            Status.valueOf(status),
-                            Versions.STANDARD));
+            var state = input.replaceAll(".*state=(\\w+).*", "$1");
+            var status = Status.valueOf(state.toUpperCase(Locale.ROOT));
+            rules.merge(now, new NodeState(node, BETA, M1, incarnation, status, Versions.STANDARD));
         } else {
             var meta = node.equals("alpha") ? Bytes.NIL : M1;
             meta = input.contains("new meta") || input.contains("other meta") ? M2 : meta;
@@ -189,13 +182,8 @@ class StateMachineVectorsTest {
      */
     private void versions(StateRules rules, String input, Vectors after) {
         var numbers = input.replaceAll("[^0-9 ]", "").strip();
-        var vsn =
-                numbers.isEmpty()
-                        ? new int[0]
-                        : Pattern.compile(" ")
-                                .splitAsStream(numbers)
-                                .mapToInt(Integer::parseInt)
-                                .toArray();
+        var words = numbers.isEmpty() ? Stream.<String>of() : Stream.of(numbers.split(" "));
+        var vsn = words.mapToInt(Integer::parseInt).toArray();
         var versions =
                 vsn.length < Versions.BYTES
                         ? Versions.NONE
@@ -227,11 +215,8 @@ class StateMachineVectorsTest {
         assertThat(awareness.score()).isEqualTo((int) after.get("health_score").number());
         assertThat(events)
                 .isEqualTo(after.get("events").list().stream().map(Vectors::text).toList());
-        assertThat(sent())
-                .isEqualTo(
-                        after.get("broadcasts").list().stream()
-                                .map(StateMachineVectorsTest::message)
-                                .toList());
+        var broadcasts = after.get("broadcasts").list().stream();
+        assertThat(sent()).isEqualTo(broadcasts.map(StateMachineVectorsTest::message).toList());
     }
 
     /** Drains the gossip queue. */

@@ -4,24 +4,17 @@ import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Runs the registry contract within a single program. */
 class MdnsRegistryContractTest extends RegistryContract {
 
-    private static OwnNetwork network;
+    @AutoClose private static OwnNetwork network;
 
     @BeforeAll
     static void openNetwork() throws Exception {
         network = OwnNetwork.open();
-    }
-
-    @AfterAll
-    static void closeNetwork() {
-        if (network != null) {
-            network.close();
-        }
     }
 
     @Override

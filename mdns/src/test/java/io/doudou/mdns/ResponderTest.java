@@ -227,11 +227,7 @@ class ResponderTest {
         var metadata = Map.of("noise", noise.toString());
         var node = new Node("a", "10.0.0.7:6060", metadata);
 
-        assertThatThrownBy(
-                        () ->
-                                rig.announce(
-                                        new Service(
-                                                "greeter", "", Map.of(), List.of(), List.of(node))))
+        assertThatThrownBy(() -> rig.announce(Service.of("greeter", List.of(node))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("announce less metadata");
         assertThatThrownBy(() -> rig.announce(greeter("a".repeat(64), "10.0.0.7:6060")))
@@ -243,6 +239,6 @@ class ResponderTest {
 
     private static Service greeter(String id, String address) {
         var node = new Node(id, address, Map.of("protocol", "http", "zone", "x"));
-        return new Service("greeter", "", Map.of(), List.of(), List.of(node));
+        return Service.of("greeter", List.of(node));
     }
 }

@@ -70,13 +70,8 @@ class TwoRegistriesTest {
             var shape = new Shape("in" + i, "Request" + i * 7919, List.of());
             endpoints.add(new Endpoint("Greeter.Hello" + i * 104729, shape, shape, Map.of()));
         }
-        var service =
-                new Service(
-                        "greeter",
-                        "1",
-                        Map.of(),
-                        endpoints,
-                        List.of(node("a", "http://127.0.0.1:6060")));
+        var nodes = List.of(node("a", "http://127.0.0.1:6060"));
+        var service = new Service("greeter", "1", Map.of(), endpoints, nodes);
         there.register(service);
         assertThat(here.lookup("greeter")).containsExactly(service);
     }

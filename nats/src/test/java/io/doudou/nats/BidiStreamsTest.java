@@ -9,10 +9,11 @@ import io.doudou.fault.Unknown;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Conversation;
 import io.doudou.transport.Transport;
+import io.nats.client.MessageHandler;
 import io.nats.client.Nats;
+import io.nats.client.impl.NatsMessage;
 
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,12 +30,7 @@ class BidiStreamsTest {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final Message OPENING = Message.of("");
 
-    @AutoClose private NatsServer server;
-
-    @BeforeEach
-    void startServer() {
-        server = NatsServer.startWithoutStreams();
-    }
+    @AutoClose private NatsServer server = NatsServer.startWithoutStreams();
 
     /** Sends each message back. The latches open when a stream begins, and when it has failed. */
     private record Echo(CountDownLatch began, CountDownLatch left) implements Transport.Answerer {
@@ -109,11 +105,7 @@ class BidiStreamsTest {
             var caller = Nats.connect(server.url());
             var inbox = caller.createInbox();
             caller.subscribe(inbox);
-            var opening =
-                    MessageEncoding.write(
-                                    arrivals.address(), OPENING, Map.of(NatsTransport.OPENS, inbox))
-                            .build();
-            caller.request(opening).get();
+            caller.request(raw(arrivals.address(), NatsTransport.OPENS, inbox)).get();
             echo.began().await();
             caller.close();
             echo.left().await();
@@ -126,14 +118,10 @@ class BidiStreamsTest {
             var answerer = Nats.connect(server.url());
             var inbox = answerer.createInbox();
             answerer.subscribe(inbox);
-            answerer.createDispatcher(
-                            letter -> {
-                                var opened = Map.of(NatsTransport.OPENED, inbox);
-                                var to = letter.getReplyTo();
-                                answerer.publish(
-                                        MessageEncoding.write(to, OPENING, opened).build());
-                            })
-                    .subscribe("raw");
+            MessageHandler opens =
+                    letter ->
+                            answerer.publish(raw(letter.getReplyTo(), NatsTransport.OPENED, inbox));
+            answerer.createDispatcher(opens).subscribe("raw");
             answerer.flush(LONG);
             try (var talk = transport.open("raw", OPENING, LONG)) {
                 answerer.close();
@@ -153,16 +141,10 @@ class BidiStreamsTest {
                 var talk = transport.open(arrivals.address(), OPENING, LONG)) {
             var inbox = speaker.createInbox();
             speaker.subscribe(inbox);
-            var opens = Map.of(NatsTransport.OPENS, inbox);
-            var opened =
-                    speaker.request(
-                                    MessageEncoding.write(arrivals.address(), OPENING, opens)
-                                            .build())
-                            .get();
+            var opened = speaker.request(raw(arrivals.address(), NatsTransport.OPENS, inbox)).get();
             var there = MessageEncoding.field(opened, NatsTransport.OPENED);
             for (var word : new String[] {"item x", "sing", "item 7"}) {
-                speaker.publish(
-                        MessageEncoding.write(there, OPENING, Map.of("Doudou-Said", word)).build());
+                speaker.publish(raw(there, "Doudou-Said", word));
             }
             echo.left().await();
             talk.send(Message.of("1"));
@@ -183,6 +165,11 @@ class BidiStreamsTest {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("max_payload");
         }
+    }
+
+    /** An empty message with one control header. */
+    private static NatsMessage raw(String subject, String header, String value) {
+        return MessageEncoding.write(subject, OPENING, Map.of(header, value)).build();
     }
 
     private Transport transport() {

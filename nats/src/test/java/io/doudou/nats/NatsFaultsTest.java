@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
 import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
@@ -245,21 +246,12 @@ class NatsFaultsTest {
                                     new CountDownLatch(1).await();
                                     return request;
                                 })) {
-            var broken = new CountDownLatch(1);
-            var calling =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            other.call(slow.address(), Message.of("x"), LONG);
-                                        } catch (ServiceException failure) {
-                                            broken.countDown();
-                                        }
-                                    });
+            var calling = new FutureTask<>(() -> other.call(slow.address(), Message.of("x"), LONG));
+            Thread.ofVirtual().start(calling);
             assertThat(other.call(echo.address(), Message.of("1"), LONG).text()).isEqualTo("1");
             server.kill();
-            assertThat(broken.await(5, TimeUnit.SECONDS)).isTrue();
-            calling.join();
+            assertThatThrownBy(() -> calling.get(5, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(ServiceException.class);
             assertThatThrownBy(() -> other.call(echo.address(), Message.of("2"), SHORT))
                     .isInstanceOf(ServiceException.class);
             server.begin();
@@ -293,13 +285,7 @@ class NatsFaultsTest {
         var may = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(settings)) {
-            broker.subscribe(
-                    "orders",
-                    delivery -> {
-                        may.await();
-                        received.incrementAndGet();
-                    },
-                    Terms.alone());
+            broker.subscribe("orders", countingAfter(may, received), Terms.alone());
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of("" + i));
             }
@@ -327,13 +313,7 @@ class NatsFaultsTest {
         var may = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(server.settings())) {
-            broker.subscribe(
-                    "orders",
-                    delivery -> {
-                        may.await();
-                        received.incrementAndGet();
-                    },
-                    Terms.queue("billing"));
+            broker.subscribe("orders", countingAfter(may, received), Terms.queue("billing"));
             var taken = new AtomicInteger();
             eventually(() -> isFull(broker, taken));
             may.countDown();
@@ -410,13 +390,7 @@ class NatsFaultsTest {
         var quick = new AtomicInteger();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
-            broker.subscribe(
-                    "orders",
-                    delivery -> {
-                        may.await();
-                        slow.incrementAndGet();
-                    },
-                    Terms.alone().waiting(10));
+            broker.subscribe("orders", countingAfter(may, slow), Terms.alone().waiting(10));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
             for (int i = 0; i < 100; i++) {
@@ -471,6 +445,14 @@ class NatsFaultsTest {
             assertThat(transport.call(echo.address(), large, LONG).header())
                     .isEqualTo(large.header());
         }
+    }
+
+    /** A receiver that blocks until the latch opens, and counts its messages. */
+    private static Receiver countingAfter(CountDownLatch may, AtomicInteger count) {
+        return _ -> {
+            may.await();
+            count.incrementAndGet();
+        };
     }
 
     private static void awaitResponse(Transport caller, String address) {

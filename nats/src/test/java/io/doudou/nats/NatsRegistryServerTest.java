@@ -2,6 +2,7 @@ package io.doudou.nats;
 
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -43,11 +44,10 @@ class NatsRegistryServerTest {
                     List.of(),
                     List.of(node("users-1", "http://127.0.0.1:6060/api")));
 
-    @AutoClose private NatsServer server;
+    @AutoClose private final NatsServer server = NatsServer.startWithoutStreams();
 
     @Test
     void aRegisteredServiceIsFoundUnchanged() throws Exception {
-        server = NatsServer.startWithoutStreams();
         try (var other = open(server.settings());
                 var watch = other.watch("users")) {
             seen(watch, 0);
@@ -64,7 +64,6 @@ class NatsRegistryServerTest {
 
     @Test
     void aQueryGetsAResponseInTheFormatOfGoMicro() throws Exception {
-        server = NatsServer.startWithoutStreams();
         try (var registry = open(server.settings())) {
             registry.register(USERS);
             assertThat(registry.list()).containsExactly("users");
@@ -88,7 +87,6 @@ class NatsRegistryServerTest {
 
     @Test
     void knownNodesAreUsedDuringAnOutageAndRegistrationsComeBack() throws Exception {
-        server = NatsServer.startWithoutStreams();
         try (var one = open(server.settings());
                 var other = open(impatient(server));
                 var watch = other.watch("users")) {
@@ -108,7 +106,6 @@ class NatsRegistryServerTest {
 
     @Test
     void aQueryJustBeforeAnOutageDoesNotBlockTheRegistry() throws Exception {
-        server = NatsServer.startWithoutStreams();
         var patient = server.settings().with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMinutes(1));
         try (var registry = open(patient)) {
             registry.register(USERS);
@@ -123,10 +120,7 @@ class NatsRegistryServerTest {
                         });
                 other.close();
                 server.kill();
-                eventually(
-                        () ->
-                                registry.workers().stream()
-                                        .anyMatch(each -> each.failingSince().isPresent()));
+                eventually(() -> isFailing(registry.workers()));
             }
             try {
                 eventually(Duration.ofSeconds(20), () -> !isHandlingMessage());
@@ -144,7 +138,6 @@ class NatsRegistryServerTest {
 
     @Test
     void aNodeThatRespondsNoMoreIsGone() throws Exception {
-        server = NatsServer.startWithoutStreams();
         var settings = server.settings().with(NatsOptions.REGISTRY_REFRESH, Duration.ofSeconds(1));
         var connection = Nats.connect(server.url());
         try (var registry = open(settings);
@@ -163,7 +156,6 @@ class NatsRegistryServerTest {
 
     @Test
     void aNodeWhoseProgramHasCrashedIsGoneAfterASecondQuery() throws Exception {
-        server = NatsServer.startWithoutStreams();
         var settings = server.settings().with(NatsOptions.REGISTRY_REFRESH, Duration.ofSeconds(3));
         var queries = new LinkedBlockingQueue<Message>();
         var listener = Nats.connect(server.url());
@@ -189,7 +181,6 @@ class NatsRegistryServerTest {
 
     @Test
     void aListKeepsItsResponsesWhenAnotherOneBegins() throws Exception {
-        server = NatsServer.startWithoutStreams();
         var ticker = new ManualTicker();
         var patience = Duration.ofSeconds(20);
         var other = Nats.connect(server.url());
@@ -221,7 +212,6 @@ class NatsRegistryServerTest {
 
     @Test
     void invalidMessagesAreSkipped() throws Exception {
-        server = NatsServer.startWithoutStreams();
         var connection = Nats.connect(server.url());
         try (var registry = open(server.settings())) {
             registry.register(USERS);

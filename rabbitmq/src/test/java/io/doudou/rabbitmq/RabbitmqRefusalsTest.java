@@ -65,11 +65,8 @@ class RabbitmqRefusalsTest {
         var porter = as("porter", settings);
         try (var transport = new RabbitmqTransport(porter, Ticker.system(), new Random());
                 var echo = transport.listen("", request -> request)) {
-            assertThat(
-                            transport
-                                    .call(echo.address(), Message.of("x"), SHORT.multipliedBy(5))
-                                    .text())
-                    .isEqualTo("x");
+            var response = transport.call(echo.address(), Message.of("x"), SHORT.multipliedBy(5));
+            assertThat(response.text()).isEqualTo("x");
         }
     }
 
@@ -91,14 +88,7 @@ class RabbitmqRefusalsTest {
         try (var owner = broker(clerks);
                 var clerk = broker(as("clerk", clerks))) {
             var got = received(owner, "orders", Terms.alone());
-            var others =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        for (int i = 0; i < 50; i++) {
-                                            clerk.publish("orders", Message.of("" + i));
-                                        }
-                                    });
+            var others = Thread.ofVirtual().start(() -> publishNumbers(clerk, 50));
             for (int i = 0; i < 5; i++) {
                 assertThatThrownBy(() -> publishSoon(clerk, "salaries"))
                         .isInstanceOf(Unreachable.class)
@@ -116,12 +106,7 @@ class RabbitmqRefusalsTest {
         var small = settings.with(RabbitmqOptions.QUEUE_MESSAGES_MAX, 2);
         try (var broker = broker(small)) {
             broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
-            assertThatThrownBy(
-                            () -> {
-                                for (int i = 0; i < 10; i++) {
-                                    broker.publish("orders", Message.of("" + i));
-                                }
-                            })
+            assertThatThrownBy(() -> publishNumbers(broker, 10))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContainingAll("orders", "full");
         }
@@ -222,6 +207,12 @@ class RabbitmqRefusalsTest {
 
     private Settings as(String user, Settings with) {
         return with.with(RabbitmqOptions.ADDRESS, user + ":right@" + server.address());
+    }
+
+    private static void publishNumbers(Broker broker, int count) {
+        for (int i = 0; i < count; i++) {
+            broker.publish("orders", Message.of("" + i));
+        }
     }
 
     private static void publishSoon(Broker broker, String topic) {

@@ -18,6 +18,7 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,10 +35,11 @@ class RedisDriverTest {
 
     private static final Duration SOON = Duration.ofSeconds(5);
 
+    @AutoClose private final RedisServer server = RedisServer.start(RedisServer.REDIS);
+
     @Test
     void anEntryHasTheFieldAndTheValueOfGosd() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var driver = driver(server.settings())) {
+        try (var driver = driver(server.settings())) {
             var unique = driver.start("my-service", "http://localhost:8885/ \u00e4");
             assertThat(unique).matches("my-service-\\d{14}(\\.\\d{0,7}[1-9])?");
             assertThat(server.ask("TYPE", "gosd").text()).isEqualTo("hash");
@@ -51,8 +53,7 @@ class RedisDriverTest {
 
     @Test
     void entriesAreSharedWithGosdInBothDirections() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var driver = driver(server.settings());
+        try (var driver = driver(server.settings());
                 var gosd = new Gosd(server.settings(), Ticker.system())) {
             server.ask("HSETNX", "gosd", "provider-20160315122936.17256541", "http://go:1");
             var own = gosd.start("consumer", "http://localhost:fake", driver);
@@ -67,8 +68,7 @@ class RedisDriverTest {
 
     @Test
     void aServiceOfDoudouAndOneOfGosdFindEachOther() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var driver = driver(server.settings());
+        try (var driver = driver(server.settings());
                 var gosd = new Gosd(server.settings(), Ticker.system());
                 var registry =
                         new RedisRegistry(
@@ -89,16 +89,16 @@ class RedisDriverTest {
 
     @Test
     void theVariablesOfGosdCount() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS, "--requirepass", "secret")) {
+        try (var locked = RedisServer.start(RedisServer.REDIS, "--requirepass", "secret")) {
             var variables =
                     Map.of(
-                            "gosdRedisAddr", "127.0.0.1:" + server.port(),
+                            "gosdRedisAddr", "127.0.0.1:" + locked.port(),
                             "gosdRedisPassword", "secret",
                             "gosdRedisDB", "5");
             var settings = Settings.load(new String[0], variables, Path.of("nowhere"));
             try (var driver = driver(settings)) {
                 driver.start("provider", "http://localhost:1");
-                assertThat(server.ask("INFO", "keyspace").text()).contains("db5");
+                assertThat(locked.ask("INFO", "keyspace").text()).contains("db5");
             }
             var wrong = Map.of("gosdRedisDB", "five");
             var unreadable = Settings.load(new String[0], wrong, Path.of("nowhere"));
@@ -110,13 +110,9 @@ class RedisDriverTest {
 
     @Test
     void errorsOfRegistrationSurfaceAtOnce() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var replica =
-                        RedisServer.start(
-                                RedisServer.REDIS,
-                                "--replicaof",
-                                "127.0.0.1",
-                                "" + server.port())) {
+        try (var replica =
+                RedisServer.start(
+                        RedisServer.REDIS, "--replicaof", "127.0.0.1", "" + server.port())) {
             server.ask("SET", "gosd", "mine");
             for (var settings :
                     List.of(
@@ -134,24 +130,21 @@ class RedisDriverTest {
 
     @Test
     void aServerThatIsDownAtTheStartHasTheEntryWithinFiveSecondsOfItsReturn() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            server.kill();
-            var required = server.settings().with(RedisOptions.REQUIRED, true);
-            try (var strict = driver(required);
-                    var driver = driver(server.settings())) {
-                assertThatThrownBy(() -> strict.start("provider", "http://localhost:1"))
-                        .isInstanceOf(ServiceException.class);
-                driver.start("provider", "http://localhost:1");
-                server.restart();
-                eventually(SOON, () -> server.ask("HLEN", "gosd").number() > 0);
-            }
+        server.kill();
+        var required = server.settings().with(RedisOptions.REQUIRED, true);
+        try (var strict = driver(required);
+                var driver = driver(server.settings())) {
+            assertThatThrownBy(() -> strict.start("provider", "http://localhost:1"))
+                    .isInstanceOf(ServiceException.class);
+            driver.start("provider", "http://localhost:1");
+            server.restart();
+            eventually(SOON, () -> server.ask("HLEN", "gosd").number() > 0);
         }
     }
 
     @Test
     void anEntryThatCannotBeReachedIsRemovedOnlyOnDemand() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var gone = RedisServer.start(RedisServer.REDIS)) {
+        try (var gone = RedisServer.start(RedisServer.REDIS)) {
             gone.kill();
             server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
             server.ask("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
@@ -173,8 +166,7 @@ class RedisDriverTest {
 
     @Test
     void anEntryWithAnImpossiblePortDoesNotStopTheRemovalOfOthers() {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var gone = RedisServer.start(RedisServer.REDIS)) {
+        try (var gone = RedisServer.start(RedisServer.REDIS)) {
             gone.kill();
             server.ask("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
             server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
@@ -188,8 +180,7 @@ class RedisDriverTest {
 
     @Test
     void fiveThousandEntriesAreReadInUnderAHundredMilliseconds() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var redis =
+        try (var redis =
                         new Redis(
                                 Server.of(server.settings(), RedisOptions.ADDRESS),
                                 Ticker.system());

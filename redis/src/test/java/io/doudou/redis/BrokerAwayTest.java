@@ -24,6 +24,7 @@ import io.doudou.redis.stream.StreamMessage;
 import io.doudou.redis.stream.TopicStream;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,11 +49,13 @@ class BrokerAwayTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Optional<String> BILLING = Optional.of("billing");
 
+    @AutoClose private final RedisServer server = RedisServer.start(RedisServer.REDIS);
+
     @Test
     void noAcknowledgedMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
-        try (var server = RedisServer.startDurable();
-                var here = broker(server.settings(), 1);
-                var there = broker(server.settings(), 2)) {
+        try (var durable = RedisServer.startDurable();
+                var here = broker(durable.settings(), 1);
+                var there = broker(durable.settings(), 2)) {
             var alone = receivedSet(here, "orders", Terms.alone());
             var shared = ConcurrentHashMap.<String>newKeySet();
             for (int i = 0; i < 2; i++) {
@@ -64,8 +67,8 @@ class BrokerAwayTest {
             var half = new CountDownLatch(1);
             var publishing = Thread.ofVirtual().start(() -> publishAll(there, 600, half));
             half.await();
-            server.kill();
-            server.restart();
+            durable.kill();
+            durable.restart();
             publishing.join();
             eventually(SOON, () -> alone.size() == 600 && shared.size() == 600);
         }
@@ -73,8 +76,7 @@ class BrokerAwayTest {
 
     @Test
     void subscriptionsGoOnWhenTheServerHasForgottenThem() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings(), 1);
+        try (var here = broker(server.settings(), 1);
                 var there = broker(server.settings(), 2)) {
             var got = receivedSet(here, "orders", Terms.queue("billing"));
             there.publish("orders", Message.of("before"));
@@ -91,31 +93,27 @@ class BrokerAwayTest {
 
     @Test
     void aSubscriptionMayBeginWhileTheServerIsDown() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            server.kill();
-            var required = server.settings().with(RedisOptions.REQUIRED, true);
-            try (var strict = broker(required, 1);
-                    var here = broker(server.settings(), 2)) {
-                assertThatThrownBy(() -> subscribed(strict)).isInstanceOf(Unreachable.class);
-                var got = subscribed(here);
-                server.restart();
-                eventually(SOON, () -> isHeard(here, got));
-            }
+        server.kill();
+        var required = server.settings().with(RedisOptions.REQUIRED, true);
+        try (var strict = broker(required, 1);
+                var here = broker(server.settings(), 2)) {
+            assertThatThrownBy(() -> subscribed(strict)).isInstanceOf(Unreachable.class);
+            var got = subscribed(here);
+            server.restart();
+            eventually(SOON, () -> isHeard(here, got));
         }
     }
 
     @Test
     void pendingMessagesOfADeadMemberAreTakenOver() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var quick = server.settings().with(RedisOptions.TAKEOVER, Duration.ofMillis(500));
-            var dead = new DeadMember(server, "orders");
-            try (var here = broker(quick, 1)) {
-                IntStream.range(0, 5).forEach(i -> here.publish("orders", Message.of("" + i)));
-                dead.take();
-                var got = subscribed(here);
-                for (int i = 0; i < 5; i++) {
-                    assertThat(got.take()).isEqualTo("" + i);
-                }
+        var quick = server.settings().with(RedisOptions.TAKEOVER, Duration.ofMillis(500));
+        var dead = new DeadMember();
+        try (var here = broker(quick, 1)) {
+            IntStream.range(0, 5).forEach(i -> here.publish("orders", Message.of("" + i)));
+            dead.take();
+            var got = subscribed(here);
+            for (int i = 0; i < 5; i++) {
+                assertThat(got.take()).isEqualTo("" + i);
             }
         }
     }
@@ -123,37 +121,33 @@ class BrokerAwayTest {
     /** As text, the id {@code 1-10} would come before {@code 1-2}. */
     @Test
     void messagesOfOneMillisecondAreTakenOverInTheirOrder() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var dead = new DeadMember(server, "orders");
-            var ids = IntStream.range(0, 12).mapToObj(i -> "1-" + i).toList();
-            ids.forEach(id -> server.ask("XADD", "doudou:topic:orders", id, "header", "{}"));
-            dead.take();
-            var stream = new TopicStream(server.client(), "orders", 1000);
-            assertThat(stream.takeOver(TopicStream.member(BILLING, "next"), Duration.ZERO, 100))
-                    .map(StreamMessage::id)
-                    .isEqualTo(ids);
-        }
+        var dead = new DeadMember();
+        var ids = IntStream.range(0, 12).mapToObj(i -> "1-" + i).toList();
+        ids.forEach(id -> server.ask("XADD", "doudou:topic:orders", id, "header", "{}"));
+        dead.take();
+        var stream = new TopicStream(server.client(), "orders", 1000);
+        assertThat(stream.takeOver(TopicStream.member(BILLING, "next"), Duration.ZERO, 100))
+                .map(StreamMessage::id)
+                .isEqualTo(ids);
     }
 
     /** Also before Redis 7.2, where the idle time counts from the last message. */
     @Test
     void heartbeatsKeepAMemberWithoutMessagesFromBeingIdle() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var stream = new TopicStream(server.client(), "orders", 1000);
-            var quiet = TopicStream.member(BILLING, "quiet");
-            stream.join(quiet, "$", 1000);
-            var limit = Duration.ofMillis(300);
-            eventually(SOON, () -> idle(server).compareTo(limit) >= 0);
-            eventually(
-                    SOON,
-                    () -> {
-                        stream.keep(quiet, 1000, List.of());
-                        return idle(server).compareTo(limit) < 0;
-                    });
-        }
+        var stream = new TopicStream(server.client(), "orders", 1000);
+        var quiet = TopicStream.member(BILLING, "quiet");
+        stream.join(quiet, "$", 1000);
+        var limit = Duration.ofMillis(300);
+        eventually(SOON, () -> idle().compareTo(limit) >= 0);
+        eventually(
+                SOON,
+                () -> {
+                    stream.keep(quiet, 1000, List.of());
+                    return idle().compareTo(limit) < 0;
+                });
     }
 
-    private static Duration idle(RedisServer server) {
+    private Duration idle() {
         var consumers = server.ask("XINFO", "CONSUMERS", "doudou:topic:orders", "queue:billing");
         var facts = consumers.list().getFirst().list();
         for (int i = 0; i < facts.size(); i += 2) {
@@ -166,29 +160,26 @@ class BrokerAwayTest {
 
     @Test
     void aMessageThatWasTakenOverAgainAndAgainBecomesADeadLetter() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var quick = server.settings().with(RedisOptions.TAKEOVER, Duration.ofMillis(300));
-            var dead = new DeadMember(server, "orders");
-            try (var here = broker(quick, 1)) {
-                var letters = new LinkedBlockingQueue<Message>();
-                here.subscribe("orders.dead", got -> letters.add(got.message()), Terms.alone());
-                here.publish("orders", Message.of("poison"));
-                dead.take();
-                dead.takeAgain();
-                var once = Terms.queue("billing").attempts(1);
-                here.subscribe("orders", delivery -> letters.add(delivery.message()), once);
-                var letter = letters.take();
-                assertThat(letter.text()).isEqualTo("poison");
-                assertThat(letter.header(DeadLetter.QUEUE)).isEqualTo(BILLING);
-                assertThat(letter.header(DeadLetter.TOPIC)).contains("orders");
-            }
+        var quick = server.settings().with(RedisOptions.TAKEOVER, Duration.ofMillis(300));
+        var dead = new DeadMember();
+        try (var here = broker(quick, 1)) {
+            var letters = new LinkedBlockingQueue<Message>();
+            here.subscribe("orders.dead", got -> letters.add(got.message()), Terms.alone());
+            here.publish("orders", Message.of("poison"));
+            dead.take();
+            dead.takeAgain();
+            var once = Terms.queue("billing").attempts(1);
+            here.subscribe("orders", delivery -> letters.add(delivery.message()), once);
+            var letter = letters.take();
+            assertThat(letter.text()).isEqualTo("poison");
+            assertThat(letter.header(DeadLetter.QUEUE)).isEqualTo(BILLING);
+            assertThat(letter.header(DeadLetter.TOPIC)).contains("orders");
         }
     }
 
     @Test
     void aTopicKeepsNoMoreThanWaitsInIt() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings(), 1)) {
+        try (var here = broker(server.settings(), 1)) {
             var got = subscribed(here);
             for (int i = 0; i < 1000; i++) {
                 here.publish("orders", Message.of("" + i));
@@ -196,7 +187,7 @@ class BrokerAwayTest {
             for (int i = 0; i < 1000; i++) {
                 got.take();
             }
-            eventually(SOON, () -> length(server) <= 200);
+            eventually(SOON, () -> length() <= 200);
             here.publish("heard by nobody", Message.of("1"));
             var ttl = server.ask("PTTL", "doudou:topic:heard by nobody").number();
             assertThat(ttl).isBetween(1L, 60_000L);
@@ -205,34 +196,30 @@ class BrokerAwayTest {
 
     @Test
     void anAbandonedQueueKeepsItsLimit() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings().with(RedisOptions.KEPT, 100), 1)) {
+        try (var here = broker(server.settings().with(RedisOptions.KEPT, 100), 1)) {
             here.subscribe("orders", delivery -> {}, Terms.queue("billing")).close();
             for (int i = 0; i < 1000; i++) {
                 here.publish("orders", Message.of("" + i));
             }
-            assertThat(length(server)).isBetween(100L, 300L);
+            assertThat(length()).isBetween(100L, 300L);
         }
     }
 
     @Test
     void aBatchIsStoredUntilAQueueIsFull() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var stream = new TopicStream(server.client(), "orders", 100);
-            stream.join(TopicStream.member(Optional.of("mails"), "a"), "$", 5);
-            stream.join(TopicStream.member(BILLING, "b"), "$", 3);
-            var three = Collections.nCopies(3, new NewMessage(new byte[] {'{', '}'}, new byte[1]));
-            assertThat(stream.publish(three.subList(0, 2))).isEqualTo(new Stored(2, ""));
-            assertThat(stream.publish(three)).isEqualTo(new Stored(1, "queue:billing"));
-            assertThat(stream.publish(three)).isEqualTo(new Stored(0, "queue:billing"));
-            assertThat(length(server)).isEqualTo(3);
-        }
+        var stream = new TopicStream(server.client(), "orders", 100);
+        stream.join(TopicStream.member(Optional.of("mails"), "a"), "$", 5);
+        stream.join(TopicStream.member(BILLING, "b"), "$", 3);
+        var three = Collections.nCopies(3, new NewMessage(new byte[] {'{', '}'}, new byte[1]));
+        assertThat(stream.publish(three.subList(0, 2))).isEqualTo(new Stored(2, ""));
+        assertThat(stream.publish(three)).isEqualTo(new Stored(1, "queue:billing"));
+        assertThat(stream.publish(three)).isEqualTo(new Stored(0, "queue:billing"));
+        assertThat(length()).isEqualTo(3);
     }
 
     @Test
     void manyPublishersAtATimeStoreEachMessageOnce() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings(), 1)) {
+        try (var here = broker(server.settings(), 1)) {
             var got = subscribed(here);
             try (var publishers = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (int i = 0; i < 1000; i++) {
@@ -251,8 +238,7 @@ class BrokerAwayTest {
 
     @Test
     void publishersWhoseTimeIsOverLeaveTheQueueAndTheirMessagesAreNotStored() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings(), 1)) {
+        try (var here = broker(server.settings(), 1)) {
             here.publish("orders", Message.of("first"));
             server.ask("CLIENT", "PAUSE", "20000", "WRITE");
             var refused = new AtomicInteger();
@@ -274,7 +260,7 @@ class BrokerAwayTest {
             server.ask("CLIENT", "UNPAUSE");
             here.publish("orders", Message.of("last"));
             assertThat(refused.get()).isGreaterThan(150);
-            assertThat(length(server)).isLessThanOrEqualTo(302 - refused.get());
+            assertThat(length()).isLessThanOrEqualTo(302 - refused.get());
         }
     }
 
@@ -285,8 +271,7 @@ class BrokerAwayTest {
 
     @Test
     void anEntryThatIsNoMessageHidesOnlyItself() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = broker(server.settings(), 1)) {
+        try (var here = broker(server.settings(), 1)) {
             var got = subscribed(here);
             server.ask("XADD", "doudou:topic:orders", "*", "odd", "1");
             server.ask("XADD", "doudou:topic:orders", "*", "header", "[7", "body", "1");
@@ -319,20 +304,16 @@ class BrokerAwayTest {
         }
     }
 
-    private static long length(RedisServer server) {
+    private long length() {
         return server.ask("XLEN", "doudou:topic:orders").number();
     }
 
     /** Joins a queue, takes its messages, and is never heard of again. */
-    private static final class DeadMember {
-
-        private final RedisServer server;
-        private final TopicStream stream;
+    private final class DeadMember {
+        private final TopicStream stream = new TopicStream(server.client(), "orders", 1000);
         private final Member member = TopicStream.member(BILLING, "dead");
 
-        DeadMember(RedisServer server, String topic) {
-            this.server = server;
-            this.stream = new TopicStream(server.client(), topic, 1000);
+        DeadMember() {
             stream.join(member, "$", 1000);
         }
 

@@ -97,14 +97,9 @@ class ZooKeeperFaultsTest {
                 var other = new Session(settings(), Duration.ofSeconds(6))) {
             seen(watch, 0);
             var path = "/micro-registry/users/users-go";
-            other.send(
-                    client ->
-                            client.create()
-                                    .creatingParentsIfNeeded()
-                                    .forPath(path, OF_GO.getBytes(UTF_8)));
+            other.send(client -> client.create().creatingParentsIfNeeded().forPath(path, at(4000)));
             seen(watch, 1);
-            var moved = OF_GO.replace("4000", "4001");
-            other.send(client -> client.setData().forPath(path, moved.getBytes(UTF_8)));
+            other.send(client -> client.setData().forPath(path, at(4001)));
             assertThat(watch.next().orElseThrow().getFirst().nodes())
                     .containsExactly(
                             new Node("users-go", "10.0.0.7:4001", Map.of("protocol", "mucp")));
@@ -162,14 +157,12 @@ class ZooKeeperFaultsTest {
     @Timeout(60)
     void aProgramEndsAtOnceWhileZooKeeperDoesNotRespond() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var registry =
-                    open(
-                            settings()
-                                    .with(
-                                            ZooKeeperOptions.ADDRESS,
-                                            "127.0.0.1:" + silent.getLocalPort())
-                                    .with(ZooKeeperOptions.TIMEOUT, Duration.ofMillis(100))
-                                    .with(PluginOptions.REGISTER_TTL, Duration.ofMinutes(5)));
+            var settings =
+                    settings()
+                            .with(ZooKeeperOptions.ADDRESS, "127.0.0.1:" + silent.getLocalPort())
+                            .with(ZooKeeperOptions.TIMEOUT, Duration.ofMillis(100))
+                            .with(PluginOptions.REGISTER_TTL, Duration.ofMinutes(5));
+            var registry = open(settings);
             registry.register(service("a"));
             registry.close();
         }

@@ -41,6 +41,9 @@ class TwoMembersTest {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
+    /** The port of the first member, which is the seed of the others. */
+    private final int port = FreePort.find();
+
     @AfterEach
     void closeAll() throws Exception {
         while (!open.isEmpty()) {
@@ -50,7 +53,6 @@ class TwoMembersTest {
 
     @Test
     void aServiceIsFoundByTheOtherMemberUntilItIsDeregistered() throws Exception {
-        int port = FreePort.find();
         var first = registry("first", port, 0, 1);
         var second = registry("second", 0, port, 1);
         var service = Service.of("usersvc", List.of(NODE));
@@ -66,7 +68,6 @@ class TwoMembersTest {
 
     @Test
     void endpointsThatDoNotFitIntoTheMetadataArriveAllTheSame() throws Exception {
-        int port = FreePort.find();
         var first = registry("first", port, 0, 1);
         var service = large();
         first.register(service);
@@ -78,7 +79,6 @@ class TwoMembersTest {
 
     @Test
     void anOversizedOfferIsRequestedBeforeTheNextExchange() throws Exception {
-        int port = FreePort.find();
         var never = Duration.ofHours(1);
         var first = registry(settings("first", port, 0, 1).with(SYNC_INTERVAL, never));
         var second = registry(settings("second", 0, port, 1).with(SYNC_INTERVAL, never));
@@ -101,7 +101,6 @@ class TwoMembersTest {
 
     @Test
     void theCatalogOfAMemberThatLeftIsNotRelayed() throws Exception {
-        int port = FreePort.find();
         var stays = registry("stays", port, 0, 1);
         var service = large();
         stays.register(new Service("own", "1", Map.of(), service.endpoints(), List.of(NODE)));
@@ -213,7 +212,6 @@ class TwoMembersTest {
 
     @Test
     void theWeightOfAMemberIsThatOfItsNodes() throws Exception {
-        int port = FreePort.find();
         registry("first", port, 0, 7).register(Service.of("usersvc", List.of(NODE)));
         try (var watch = registry("second", 0, port, 1).watch("usersvc")) {
             var weighted = new Node(NODE.id(), NODE.address(), Map.of("weight", "7"));
@@ -223,7 +221,6 @@ class TwoMembersTest {
 
     @Test
     void aMemberWithForeignMetadataHidesOnlyItself() throws Exception {
-        int port = FreePort.find();
         var first = registry("first", port, 0, 1);
         first.register(Service.of("usersvc", List.of(NODE)));
         open.push(Cluster.with(settings("strange", 0, port, 1)).meta(Bytes.of("no JSON")).start());
@@ -239,7 +236,6 @@ class TwoMembersTest {
 
     @Test
     void aNodeThatCameBackAsAnotherMemberIsFoundWhenTheFirstOneIsGone() throws Exception {
-        int port = FreePort.find();
         var caller = registry("caller", port, 0, 1);
         var now = Service.of("usersvc", List.of(new Node("a", "http://127.0.0.1:7070", Map.of())));
         try (var watch = caller.watch("usersvc")) {
@@ -261,7 +257,6 @@ class TwoMembersTest {
 
     @Test
     void aMemberIsShownAtTheAddressThatCallersUseHoweverMuchItOffers() throws Exception {
-        int port = FreePort.find();
         var first = registry("first", port, 0, 1);
         var address = "https://users.example/api";
         for (int i = 0; i < 40; i++) {

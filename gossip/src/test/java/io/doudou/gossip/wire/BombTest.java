@@ -1,5 +1,9 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+import static io.doudou.gossip.wire.Codecs.read;
+import static io.doudou.gossip.wire.Codecs.streams;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -7,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 
@@ -17,8 +20,7 @@ class BombTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
 
-    private final PacketCodec packets =
-            new PacketCodec(Envelope.plain(), WireLimits.STANDARD, new Random(1));
+    private final PacketCodec packets = packets(Envelope.plain());
 
     @Test
     void aDatagramThatInflatesPastItsLimitIsRefused() {
@@ -141,20 +143,20 @@ class BombTest {
                 "0d 81 a54572726f72 da5000"
             })
     void aStreamThatAnnouncesTooMuchIsRefusedAtOnce(String bytes) {
-        assertThat(reader().offer(ByteBuffer.wrap(Hex.bytes(bytes))))
+        assertThat(read(reader(), Hex.bytes(bytes)))
                 .isEqualTo(new StreamReader.Refused(Refusal.TOO_LARGE));
     }
 
     @Test
     void aFrameThatAnnouncesTooMuchIsRefusedAtOnce() {
         var envelope = Envelope.plain().withKeyRing(KeyRing.of(Key.of(new byte[16])));
-        var codec = new StreamCodec(envelope, WireLimits.STANDARD, new Random(1));
+        var codec = streams(envelope);
 
-        assertThat(codec.requestReader().offer(ByteBuffer.wrap(Hex.bytes("0a 01400001"))))
+        assertThat(read(codec.requestReader(), Hex.bytes("0a 01400001")))
                 .isEqualTo(new StreamReader.Refused(Refusal.TOO_LARGE));
-        assertThat(codec.requestReader().offer(ByteBuffer.wrap(Hex.bytes("0a ffffffff"))))
+        assertThat(read(codec.requestReader(), Hex.bytes("0a ffffffff")))
                 .isEqualTo(new StreamReader.Refused(Refusal.TOO_LARGE));
-        assertThat(codec.requestReader().offer(ByteBuffer.wrap(Hex.bytes("0a 01400000"))))
+        assertThat(read(codec.requestReader(), Hex.bytes("0a 01400000")))
                 .isInstanceOf(StreamReader.NeedsMore.class);
     }
 
@@ -162,11 +164,8 @@ class BombTest {
     void aPushPullOfOneGibibyteEndsAtTheLimitOfTheStream() {
         var limits = new WireLimits(1400, MIB, 4 * MIB, 4 * MIB, MIB, 1 << 17, MIB, MIB);
         var reader = new StreamCodec(Envelope.plain(), limits, new Random(1)).requestReader();
-        reader.offer(
-                ByteBuffer.wrap(
-                        Hex.bytes(
-                                "06 83 a44a6f696e c2 a54e6f646573 ce0001ffff"
-                                        + " ac5573657253746174654c656e 00")));
+        var head = "06 83 a44a6f696e c2 a54e6f646573 ce0001ffff ac5573657253746174654c656e 00";
+        read(reader, Hex.bytes(head));
         var members = new byte[64 * KIB];
         Arrays.fill(members, (byte) PackReader.NIL);
         // Each of these members has only an unknown key with a long value.
@@ -180,7 +179,7 @@ class BombTest {
         int offered = 0;
         StreamReader.Progress progress = new StreamReader.NeedsMore();
         while (progress instanceof StreamReader.NeedsMore && offered < 1 << 30) {
-            progress = reader.offer(ByteBuffer.wrap(member.toArray()));
+            progress = read(reader, member.toArray());
             offered += member.length();
         }
         assertThat(progress).isEqualTo(new StreamReader.Refused(Refusal.TOO_LARGE));
@@ -194,7 +193,7 @@ class BombTest {
         var reader = new StreamCodec(Envelope.plain(), limits, new Random(1)).requestReader();
 
         var refused = new StreamReader.Refused(Refusal.TOO_LARGE);
-        Runnable offer = () -> assertThat(reader.offer(ByteBuffer.wrap(bomb))).isEqualTo(refused);
+        Runnable offer = () -> assertThat(read(reader, bomb)).isEqualTo(refused);
         assertThat(allocated(offer)).isLessThan(4L * MIB);
     }
 
@@ -208,10 +207,10 @@ class BombTest {
                     "06 83 a44a6f696e c2 a54e6f646573 01 ac5573657253746174654c656e 00 df00010000"
                 }) {
             var reader = reader();
-            var progress = reader.offer(ByteBuffer.wrap(Hex.bytes(head)));
+            var progress = read(reader, Hex.bytes(head));
             int offered = 0;
             while (progress instanceof StreamReader.NeedsMore && offered < MIB) {
-                progress = reader.offer(ByteBuffer.wrap(Hex.bytes("a0")));
+                progress = read(reader, Hex.bytes("a0"));
                 offered++;
             }
             assertThat(progress).isInstanceOf(StreamReader.Refused.class);
@@ -220,13 +219,11 @@ class BombTest {
     }
 
     private static StreamReader reader() {
-        return new StreamCodec(Envelope.plain(), WireLimits.STANDARD, new Random(1))
-                .requestReader();
+        return streams(Envelope.plain()).requestReader();
     }
 
     private static void waits(byte[] bytes) {
-        assertThat(reader().offer(ByteBuffer.wrap(bytes)))
-                .isInstanceOf(StreamReader.NeedsMore.class);
+        assertThat(read(reader(), bytes)).isInstanceOf(StreamReader.NeedsMore.class);
     }
 
     private void refused(byte[] packet, Refusal why) {

@@ -1,5 +1,7 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -19,9 +21,7 @@ class BytesTest {
 
     @Test
     void nilEqualsEmptyAndIsForwardedUnchanged() {
-        var codec =
-                new PacketCodec(
-                        Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
+        var codec = packets(Envelope.plain());
 
         assertThat(Bytes.NIL).isEqualTo(Bytes.EMPTY).hasSameHashCodeAs(Bytes.EMPTY);
         for (var bytes : new Bytes[] {Bytes.NIL, Bytes.EMPTY}) {

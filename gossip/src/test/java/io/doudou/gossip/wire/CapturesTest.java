@@ -1,5 +1,7 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.read;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.Vectors;
@@ -80,7 +82,7 @@ class CapturesTest {
         var progress = reader.offer(ByteBuffer.allocate(0));
         for (byte b : capture.get("request_hex").hex()) {
             assertThat(progress).isInstanceOf(StreamReader.NeedsMore.class);
-            progress = reader.offer(ByteBuffer.wrap(new byte[] {b}));
+            progress = read(reader, new byte[] {b});
         }
 
         assertThat(progress).isEqualTo(complete(Recorded.streamMessage(asked.getLast())));
@@ -92,7 +94,7 @@ class CapturesTest {
     void aStreamMadeByHandIsRefusedAsByMemberlist(Vectors capture) {
         var codec = streams(capture, List.of());
         var reader = codec.requestReader();
-        reader.offer(ByteBuffer.wrap(capture.get("request_hex").hex()));
+        read(reader, capture.get("request_hex").hex());
         var progress = reader.end();
 
         var answered = capture.get("response_decoded").list().getLast();
@@ -103,10 +105,6 @@ class CapturesTest {
             var why = ((StreamReader.Refused) progress).why();
             assertThat(why.reply().isPresent()).as(why.name()).isEqualTo(answer.equals("err"));
         }
-    }
-
-    private static StreamReader.Progress read(StreamReader reader, byte[] bytes) {
-        return reader.offer(ByteBuffer.wrap(bytes));
     }
 
     private static StreamReader.Progress complete(StreamMessage message) {
@@ -121,13 +119,11 @@ class CapturesTest {
     }
 
     private static Checksum checksum(List<Vectors> layers) {
-        return layers.stream()
-                        .anyMatch(
-                                layer ->
-                                        layer.has("layer")
-                                                && layer.get("layer").text().equals("crc"))
-                ? Checksum.ADDED
-                : Checksum.LEFT_OUT;
+        var names =
+                layers.stream()
+                        .filter(each -> each.has("layer"))
+                        .map(each -> each.get("layer").text());
+        return names.anyMatch("crc"::equals) ? Checksum.ADDED : Checksum.LEFT_OUT;
     }
 
     private static List<PacketMessage> messages(List<Vectors> layers) {
@@ -151,15 +147,11 @@ class CapturesTest {
 
     /** The bytes of all captures, as input for fuzzing. */
     static List<byte[]> bytes(String transport) {
+        var keys =
+                transport.equals("udp") ? List.of("hex") : List.of("request_hex", "response_hex");
         return captures()
                 .filter(capture -> capture.get("transport").text().equals(transport))
-                .flatMap(
-                        capture ->
-                                transport.equals("udp")
-                                        ? Stream.of(capture.get("hex").hex())
-                                        : Stream.of(
-                                                capture.get("request_hex").hex(),
-                                                capture.get("response_hex").hex()))
+                .flatMap(capture -> keys.stream().map(key -> capture.get(key).hex()))
                 .filter(bytes -> bytes.length > 0)
                 .filter(bytes -> !Arrays.equals(bytes, new byte[] {0}))
                 .toList();

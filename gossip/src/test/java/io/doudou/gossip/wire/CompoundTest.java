@@ -1,5 +1,7 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,8 +18,7 @@ import java.util.List;
 /** Compound datagrams are split as memberlist splits them. */
 class CompoundTest {
 
-    private final PacketCodec codec =
-            new PacketCodec(Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
+    private final PacketCodec codec = packets(Envelope.plain());
 
     static List<Vectors> vectors() {
         return Vectors.part("compound_decode").list();

@@ -1,5 +1,7 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.Vectors;
@@ -22,6 +24,8 @@ class DecodeAcceptanceTest {
                     "struct as array, declaration order", Refusal.MALFORMED,
                     "struct as longer array", Refusal.MALFORMED);
 
+    private final PacketCodec codec = packets(Envelope.plain());
+
     static Stream<Vectors> cases() {
         return Vectors.part("decode_acceptance").get("cases").list().stream()
                 .filter(one -> !what(one).startsWith("header"));
@@ -32,7 +36,7 @@ class DecodeAcceptanceTest {
     void oddEncodingsAreReadAsByMemberlist(Vectors odd) {
         var message = message(odd);
 
-        assertThat(Opened.by(codec(), message).all).containsExactly(expected(odd));
+        assertThat(Opened.by(codec, message).all).containsExactly(expected(odd));
     }
 
     @ParameterizedTest
@@ -41,7 +45,7 @@ class DecodeAcceptanceTest {
         var message = message(odd);
         for (int length = 0; length < message.length; length++) {
             var opened = new Opened();
-            codec().open(message, 0, length, opened);
+            codec.open(message, 0, length, opened);
             assertThat(opened.all).hasSize(1);
         }
     }
@@ -99,9 +103,5 @@ class DecodeAcceptanceTest {
 
     private static String what(Vectors odd) {
         return odd.get("what").text();
-    }
-
-    private static PacketCodec codec() {
-        return new PacketCodec(Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
     }
 }

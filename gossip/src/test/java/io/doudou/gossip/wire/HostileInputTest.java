@@ -1,5 +1,9 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+import static io.doudou.gossip.wire.Codecs.read;
+import static io.doudou.gossip.wire.Codecs.streams;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.Vectors;
@@ -7,7 +11,6 @@ import io.doudou.gossip.Vectors;
 import org.junit.jupiter.api.Test;
 
 import java.lang.reflect.Method;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,7 +29,7 @@ class HostileInputTest {
     private static final String VERSIONS = "a6 010502000000";
     private static final String NAME = "a4 62657461";
 
-    private final PacketCodec packets = codec(Envelope.plain());
+    private final PacketCodec packets = packets(Envelope.plain());
 
     /** Cases with a valid encoding, which the protocol handles and not the codec. */
     private static final List<String> ABOUT_PROTOCOL =
@@ -189,7 +192,7 @@ class HostileInputTest {
         var reader = streams(Envelope.plain()).requestReader();
         StreamReader.Progress progress = new StreamReader.NeedsMore();
         for (byte b : Hex.bytes("00 81 a55365714e6f 05")) {
-            progress = reader.offer(ByteBuffer.wrap(new byte[] {b}));
+            progress = read(reader, new byte[] {b});
         }
 
         assertThat(progress).isEqualTo(new StreamReader.Complete(new Ping(5, "", Source.NONE)));
@@ -204,8 +207,7 @@ class HostileInputTest {
         new Crypt(envelope, new Random(1)).seal(1, new byte[0], 0, head, out);
 
         var reader = streams(envelope).requestReader();
-        assertThat(reader.offer(ByteBuffer.wrap(out.toArray())))
-                .isEqualTo(new StreamReader.Refused(Refusal.EMPTY));
+        assertThat(read(reader, out.toArray())).isEqualTo(new StreamReader.Refused(Refusal.EMPTY));
     }
 
     @Test
@@ -214,7 +216,7 @@ class HostileInputTest {
         var out = new PackWriter();
         new Crypt(envelope, new Random(1)).seal(1, new byte[0], 0, new byte[0], out);
 
-        assertThat(Opened.by(codec(envelope), out.toArray()).all).containsExactly(Refusal.EMPTY);
+        assertThat(Opened.by(packets(envelope), out.toArray()).all).containsExactly(Refusal.EMPTY);
     }
 
     /** Encrypted as version 1, which adds no padding, and then marked as version 0. */
@@ -229,7 +231,8 @@ class HostileInputTest {
             var packet = out.toArray();
             packet[0] = 0;
 
-            assertThat(Opened.by(codec(envelope), packet).all).containsExactly(Refusal.KEY_DIFFERS);
+            assertThat(Opened.by(packets(envelope), packet).all)
+                    .containsExactly(Refusal.KEY_DIFFERS);
         }
     }
 
@@ -237,8 +240,7 @@ class HostileInputTest {
     void tcpLabelHeaderTruncated() {
         var reader = streams(Envelope.plain().withLabel("abcde")).requestReader();
 
-        assertThat(reader.offer(ByteBuffer.wrap(Hex.bytes("f4 05 61"))))
-                .isInstanceOf(StreamReader.NeedsMore.class);
+        assertThat(read(reader, Hex.bytes("f4 05 61"))).isInstanceOf(StreamReader.NeedsMore.class);
         assertThat(reader.end()).isEqualTo(new StreamReader.Refused(Refusal.TRUNCATED));
     }
 
@@ -260,10 +262,10 @@ class HostileInputTest {
 
     @Test
     void anUnknownEncryptionVersionIsReported() {
-        var packet = codec(keyed()).seal(new Nack(1), Checksum.LEFT_OUT);
+        var packet = packets(keyed()).seal(new Nack(1), Checksum.LEFT_OUT);
         packet[0] = (byte) 200;
 
-        assertThat(Opened.by(codec(keyed()), packet).all)
+        assertThat(Opened.by(packets(keyed()), packet).all)
                 .containsExactly(Refusal.ENCRYPTION_VERSION);
     }
 
@@ -273,13 +275,13 @@ class HostileInputTest {
 
     private static void refusedStream(String bytes, Refusal why) {
         var reader = streams(Envelope.plain()).requestReader();
-        reader.offer(ByteBuffer.wrap(Hex.bytes(bytes)));
+        read(reader, Hex.bytes(bytes));
         assertThat(reader.end()).isEqualTo(new StreamReader.Refused(why));
     }
 
     private static StreamMessage complete(String bytes) {
         var reader = streams(Envelope.plain()).requestReader();
-        var progress = reader.offer(ByteBuffer.wrap(Hex.bytes(bytes)));
+        var progress = read(reader, Hex.bytes(bytes));
         assertThat(progress).isInstanceOf(StreamReader.Complete.class);
         return ((StreamReader.Complete) progress).message();
     }
@@ -301,14 +303,6 @@ class HostileInputTest {
 
     private static Envelope keyed() {
         return Envelope.plain().withKeyRing(KeyRing.of(Key.of(new byte[16])));
-    }
-
-    private static PacketCodec codec(Envelope envelope) {
-        return new PacketCodec(envelope, WireLimits.STANDARD, new Random(1));
-    }
-
-    private static StreamCodec streams(Envelope envelope) {
-        return new StreamCodec(envelope, WireLimits.STANDARD, new Random(1));
     }
 
     /** The name of the test method for a case. */

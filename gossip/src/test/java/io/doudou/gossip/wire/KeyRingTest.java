@@ -1,12 +1,11 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-
-import java.util.Arrays;
-import java.util.Random;
 
 /** Keys are added, used and removed while a cluster runs, and no message is lost by it. */
 class KeyRingTest {
@@ -102,12 +101,9 @@ class KeyRingTest {
     }
 
     private static void hear(PacketCodec one, PacketCodec other) {
-        for (var pair :
-                Arrays.asList(new PacketCodec[] {one, other}, new PacketCodec[] {other, one})) {
-            var packet = pair[0].seal(new Ping(7, "you", Source.NONE), Checksum.ADDED);
-            assertThat(Opened.by(pair[1], packet).all)
-                    .containsExactly(new Ping(7, "you", Source.NONE));
-        }
+        var ping = new Ping(7, "you", Source.NONE);
+        assertThat(Opened.by(other, one.seal(ping, Checksum.ADDED)).all).containsExactly(ping);
+        assertThat(Opened.by(one, other.seal(ping, Checksum.ADDED)).all).containsExactly(ping);
     }
 
     private static PacketCodec codec(KeyRing ring) {
@@ -123,6 +119,6 @@ class KeyRingTest {
                         encryption,
                         1,
                         Envelope.Compression.NONE);
-        return new PacketCodec(envelope, WireLimits.STANDARD, new Random(1));
+        return packets(envelope);
     }
 }

@@ -1,5 +1,9 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+import static io.doudou.gossip.wire.Codecs.read;
+import static io.doudou.gossip.wire.Codecs.streams;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gossip.Vectors;
@@ -20,16 +24,14 @@ import java.util.stream.Stream;
 /** Every message recorded from memberlist is encoded to the same bytes, and decoded again. */
 class MessageVectorsTest {
 
-    private final PacketCodec codec =
-            new PacketCodec(Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
+    private final PacketCodec codec = packets(Envelope.plain());
+    private final StreamCodec streams = streams(Envelope.plain());
 
     static Stream<Vectors> packetMessages() {
+        var others = List.of("pushPull", "user", "err");
         return messages()
                 .filter(vector -> vector.has("fields") && vector.has("name"))
-                .filter(
-                        vector ->
-                                !List.of("pushPull", "user", "err")
-                                        .contains(vector.get("name").text()));
+                .filter(vector -> !others.contains(vector.get("name").text()));
     }
 
     static Stream<Vectors> pushPullHeads() {
@@ -91,11 +93,9 @@ class MessageVectorsTest {
         assertThat(out.toArray()).isEqualTo(current(vector));
         for (var encoded : both(vector)) {
             var whole = Arrays.copyOf(encoded, encoded.length + (int) length);
-            var read = plainStreams().requestReader().offer(ByteBuffer.wrap(whole));
-            assertThat(read)
-                    .isEqualTo(
-                            new StreamReader.Complete(
-                                    new UserMessage(Bytes.of(new byte[(int) length]))));
+            var message = new UserMessage(Bytes.of(new byte[(int) length]));
+            assertThat(read(streams.requestReader(), whole))
+                    .isEqualTo(new StreamReader.Complete(message));
         }
     }
 
@@ -128,8 +128,8 @@ class MessageVectorsTest {
         var vector = messages().filter(one -> id(one).equals("err")).findFirst().orElseThrow();
         var error = new ErrorReply(vector.get("fields").get("Error").text());
 
-        assertThat(plainStreams().sealReply(error)).isEqualTo(vector.get("hex").hex());
-        assertThat(plainStreams().replyReader().offer(ByteBuffer.wrap(vector.get("hex").hex())))
+        assertThat(streams.sealReply(error)).isEqualTo(vector.get("hex").hex());
+        assertThat(read(streams.replyReader(), vector.get("hex").hex()))
                 .isEqualTo(new StreamReader.Complete(error));
     }
 
@@ -169,7 +169,7 @@ class MessageVectorsTest {
         var node = new NodeState("n1", address, Bytes.of("{}"), 1, Status.ALIVE, Versions.STANDARD);
         var state = new PushPull(true, List.of(node), Bytes.EMPTY);
 
-        assertThat(Hex.text(plainStreams().sealRequest(state)))
+        assertThat(Hex.text(streams.sealRequest(state)))
                 .isEqualTo(
                         "0683a44a6f696ec3a54e6f64657301ac5573657253746174654c656e0087a44164"
                                 + "6472a831302e302e302e35ab496e6361726e6174696f6e01a44d657461a2"
@@ -243,9 +243,5 @@ class MessageVectorsTest {
         return vector.has("hex")
                 ? List.of(vector.get("hex").hex())
                 : List.of(vector.get("hex_current").hex(), vector.get("hex_legacy").hex());
-    }
-
-    private static StreamCodec plainStreams() {
-        return new StreamCodec(Envelope.plain(), WireLimits.STANDARD, Recorded.nonce(new byte[12]));
     }
 }

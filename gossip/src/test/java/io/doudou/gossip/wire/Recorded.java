@@ -13,31 +13,25 @@ final class Recorded {
     private Recorded() {}
 
     static PacketMessage packetMessage(String name, Vectors fields) {
+        var node = text(fields, "Node");
+        long incarnation = number(fields, "Incarnation");
         return switch (name) {
             case "ping" -> ping(fields);
             case "indirectPing" ->
                     new IndirectPing(
                             number(fields, "SeqNo"),
-                            text(fields, "Node"),
+                            node,
                             new Address(host(fields, "Target"), (int) number(fields, "Port")),
                             fields.get("Nack").flag(),
                             source(fields));
             case "ackResp" -> ack(fields);
             case "nackResp" -> new Nack(number(fields, "SeqNo"));
-            case "suspect" ->
-                    new Suspect(
-                            number(fields, "Incarnation"),
-                            text(fields, "Node"),
-                            text(fields, "From"));
-            case "dead" ->
-                    new Dead(
-                            number(fields, "Incarnation"),
-                            text(fields, "Node"),
-                            text(fields, "From"));
+            case "suspect" -> new Suspect(incarnation, node, text(fields, "From"));
+            case "dead" -> new Dead(incarnation, node, text(fields, "From"));
             case "alive" ->
                     new Alive(
-                            number(fields, "Incarnation"),
-                            text(fields, "Node"),
+                            incarnation,
+                            node,
                             address(fields),
                             bytes(fields, "Meta"),
                             versions(fields));

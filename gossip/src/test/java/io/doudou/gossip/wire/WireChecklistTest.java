@@ -1,5 +1,9 @@
 package io.doudou.gossip.wire;
 
+import static io.doudou.gossip.wire.Codecs.packets;
+import static io.doudou.gossip.wire.Codecs.read;
+import static io.doudou.gossip.wire.Codecs.streams;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -7,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * Encoding mistakes that other implementations of the protocol have made. Their effects on the
@@ -17,6 +21,7 @@ class WireChecklistTest {
 
     private static final Address ADDRESS = new Address(Host.of(new byte[] {10, 0, 0, 5}), 7946);
 
+    private final PacketCodec plain = packets(Envelope.plain());
     private final Envelope labelled =
             Envelope.plain().withLabel("prod-eu").withKeyRing(KeyRing.of(Key.of(new byte[16])));
 
@@ -45,12 +50,8 @@ class WireChecklistTest {
         assertThat(packets(envelope).seal(nack, Checksum.LEFT_OUT)[0]).isEqualTo((byte) Type.NACK);
         assertThat(packets(envelope).seal(user(400), Checksum.LEFT_OUT)[0])
                 .isEqualTo((byte) Type.COMPRESSED);
-        assertThat(
-                        Opened.by(
-                                        packets(Envelope.plain()),
-                                        Hex.bytes("09 82 a4416c676f 00 a3427566"))
-                                .all)
-                .containsExactly(Refusal.TRUNCATED);
+        var cut = Hex.bytes("09 82 a4416c676f 00 a3427566");
+        assertThat(Opened.by(plain, cut).all).containsExactly(Refusal.TRUNCATED);
         for (var receiver : List.of(Envelope.plain(), envelope)) {
             var packet = packets(envelope).seal(user(400), Checksum.ADDED);
             assertThat(Opened.by(packets(receiver), packet).all).containsExactly(user(400));
@@ -61,7 +62,7 @@ class WireChecklistTest {
     void textsAndBytesAreRawKeysAreSortedAndMissingBytesAreNil() {
         var alive = new Alive(1, "n".repeat(40), ADDRESS, Bytes.NIL, Versions.STANDARD);
 
-        assertThat(Hex.text(packets(Envelope.plain()).encode(alive)))
+        assertThat(Hex.text(plain.encode(alive)))
                 .isEqualTo(
                         "0486a441646472a40a000005ab496e6361726e6174696f6e01a44d657461c0a44e6f6465"
                                 + "da0028"
@@ -85,62 +86,48 @@ class WireChecklistTest {
 
     @Test
     void hostsTravelOnAsTheBytesThatTheyWere() {
-        var codec = packets(Envelope.plain());
         var mapped = Host.of(Hex.bytes("00000000000000000000ffff 0a000005"));
         var alive = new Alive(1, "n", new Address(mapped, 1), Bytes.EMPTY, Versions.STANDARD);
-        var packet = codec.encode(alive);
-        var read = (Alive) Opened.by(codec, packet).messages.getFirst();
+        var packet = plain.encode(alive);
+        var read = (Alive) Opened.by(plain, packet).messages.getFirst();
 
         assertThat(read.address()).isEqualTo(alive.address()).isNotEqualTo(ADDRESS);
-        assertThat(codec.encode(read)).isEqualTo(packet);
+        assertThat(plain.encode(read)).isEqualTo(packet);
     }
 
     @Test
     void versionsAreSixBytesAlways() {
-        var codec = packets(Envelope.plain());
         var versions = new Versions(1, 5, 2, 2, 5, 4);
         var alive = new Alive(1, "n", ADDRESS, Bytes.EMPTY, versions);
 
-        assertThat(Hex.text(codec.encode(alive))).endsWith("a356736ea6010502020504");
+        assertThat(Hex.text(plain.encode(alive))).endsWith("a356736ea6010502020504");
         assertThat(versions.isValid()).isTrue();
         assertThat(Versions.NONE.isValid()).isFalse();
     }
 
     @Test
     void aChecksumMayBeThereOrNot() {
-        var codec = packets(Envelope.plain());
         for (var checksum : Checksum.values()) {
-            assertThat(Opened.by(codec, codec.seal(new Nack(1), checksum)).all)
+            assertThat(Opened.by(plain, plain.seal(new Nack(1), checksum)).all)
                     .containsExactly(new Nack(1));
         }
-        var spoiled = codec.seal(new Nack(1), Checksum.ADDED);
+        var spoiled = plain.seal(new Nack(1), Checksum.ADDED);
         spoiled[spoiled.length - 1]++;
-        assertThat(Opened.by(codec, spoiled).all).containsExactly(Refusal.CHECKSUM_DIFFERS);
+        assertThat(Opened.by(plain, spoiled).all).containsExactly(Refusal.CHECKSUM_DIFFERS);
     }
 
     @Test
     void incarnationsHave32BitsWithoutSign() {
-        var codec = packets(Envelope.plain());
         var dead = new Dead(0xffff_ffffL, "n", "n");
 
-        assertThat(Opened.by(codec, codec.encode(dead)).all).containsExactly(dead);
+        assertThat(Opened.by(plain, plain.encode(dead)).all).containsExactly(dead);
         assertThat(dead.isLeave()).isTrue();
     }
 
     @Test
     void aPushPullIsReadWhileItArrives() {
-        var states = new NodeState[300];
-        Arrays.setAll(
-                states,
-                i ->
-                        new NodeState(
-                                "member-" + i,
-                                ADDRESS,
-                                Bytes.of("meta-" + i),
-                                i,
-                                Status.ALIVE,
-                                Versions.STANDARD));
-        var state = new PushPull(true, List.of(states), Bytes.of(new byte[5000]));
+        var states = IntStream.range(0, 300).mapToObj(WireChecklistTest::member).toList();
+        var state = new PushPull(true, states, Bytes.of(new byte[5000]));
         var bytes = streams(Envelope.plain()).sealRequest(state);
         for (int step : new int[] {1, 7, 1448, 65_536}) {
             var reader = streams(Envelope.plain()).requestReader();
@@ -157,8 +144,7 @@ class WireChecklistTest {
     @Test
     void aNameThatIsNotUtf8HidesOnlyItsMember() {
         var ping = Hex.bytes("00 82 a44e6f6465 a2fffe a55365714e6f 01");
-        assertThat(Opened.by(packets(Envelope.plain()), ping).all)
-                .containsExactly(Refusal.MALFORMED);
+        assertThat(Opened.by(plain, ping).all).containsExactly(Refusal.MALFORMED);
 
         var head = "06 83 a44a6f696e c2 a54e6f646573 03 ac5573657253746174654c656e 00";
         var lines =
@@ -189,19 +175,12 @@ class WireChecklistTest {
                 .containsExactly(Refusal.LABEL_DIFFERS);
     }
 
+    private static NodeState member(int i) {
+        var meta = Bytes.of("meta-" + i);
+        return new NodeState("member-" + i, ADDRESS, meta, i, Status.ALIVE, Versions.STANDARD);
+    }
+
     private static UserMessage user(int length) {
         return new UserMessage(Bytes.of(new byte[length]));
-    }
-
-    private static StreamReader.Progress read(StreamReader reader, byte[] bytes) {
-        return reader.offer(ByteBuffer.wrap(bytes));
-    }
-
-    private static PacketCodec packets(Envelope envelope) {
-        return new PacketCodec(envelope, WireLimits.STANDARD, new Random(1));
-    }
-
-    private static StreamCodec streams(Envelope envelope) {
-        return new StreamCodec(envelope, WireLimits.STANDARD, new Random(1));
     }
 }

@@ -50,15 +50,7 @@ class WireFuzzTest {
 
     @Test
     void corruptedDatagramsAreReadOrRefused() {
-        var codecs =
-                envelopes.stream()
-                        .map(
-                                envelope ->
-                                        new PacketCodec(
-                                                envelope,
-                                                WireLimits.STANDARD,
-                                                new SplittableRandom(SEED)))
-                        .toList();
+        var codecs = envelopes.stream().map(WireFuzzTest::packets).toList();
         rounds(
                 plainAndSealed("udp"),
                 (input, chance) -> codecs.forEach(codec -> openAndRepeat(codec, input)));
@@ -66,14 +58,7 @@ class WireFuzzTest {
 
     @Test
     void corruptedStreamsAreReadOrRefused() {
-        var limits = new WireLimits(1400, MIB, MIB, MIB, MIB, 1 << 10, MIB, MIB);
-        var codecs =
-                envelopes.stream()
-                        .map(
-                                envelope ->
-                                        new StreamCodec(
-                                                envelope, limits, new SplittableRandom(SEED)))
-                        .toList();
+        var codecs = envelopes.stream().map(WireFuzzTest::streams).toList();
         rounds(
                 plainAndSealed("tcp"),
                 (input, chance) -> {
@@ -89,7 +74,7 @@ class WireFuzzTest {
     @Test
     void corruptedContentsOfWellSealedDatagramsAreReadOrRefused() {
         var envelope = Envelope.plain().withKeyRing(KeyRing.of(KEY));
-        var codec = new PacketCodec(envelope, WireLimits.STANDARD, new SplittableRandom(SEED));
+        var codec = packets(envelope);
         var crypt = new Crypt(envelope, new SplittableRandom(~SEED));
         rounds(
                 plainAndSealed("udp"),
@@ -99,6 +84,15 @@ class WireFuzzTest {
                     openAndRepeat(codec, out.toArray());
                 },
                 ROUNDS / 4);
+    }
+
+    private static PacketCodec packets(Envelope envelope) {
+        return new PacketCodec(envelope, WireLimits.STANDARD, new SplittableRandom(SEED));
+    }
+
+    private static StreamCodec streams(Envelope envelope) {
+        var limits = new WireLimits(1400, MIB, MIB, MIB, MIB, 1 << 10, MIB, MIB);
+        return new StreamCodec(envelope, limits, new SplittableRandom(SEED));
     }
 
     /** Checks that each decoded message stays the same when it is encoded and decoded again. */

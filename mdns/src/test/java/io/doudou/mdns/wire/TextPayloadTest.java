@@ -36,14 +36,8 @@ class TextPayloadTest {
     private static final Endpoint HELLO =
             new Endpoint(
                     "Greeter.Hello",
-                    new Shape(
-                            "HelloRequest",
-                            "HelloRequest",
-                            List.of(new Shape("name", "string", List.of()))),
-                    new Shape(
-                            "HelloResponse",
-                            "HelloResponse",
-                            List.of(new Shape("greeting", "string", List.of()))),
+                    message("HelloRequest", "name"),
+                    message("HelloResponse", "greeting"),
                     Map.of("stream", "false"));
 
     private static final TextPayload GREETER =
@@ -91,13 +85,9 @@ class TextPayloadTest {
                 "{\"Metadata\":null,\"x\":[{}],\"service\":\"a\",\"Endpoints\":[{\"request\":null,"
                         + "\"Metadata\":{},\"Name\":\"b\"}],\"version\":\"1\"}";
 
+        var endpoint = new Endpoint("b", Shape.NONE, Shape.NONE, Map.of());
         assertThat(TextPayload.read(pieces(json)))
-                .isEqualTo(
-                        new TextPayload(
-                                "a",
-                                "1",
-                                List.of(new Endpoint("b", Shape.NONE, Shape.NONE, Map.of())),
-                                Map.of()));
+                .isEqualTo(new TextPayload("a", "1", List.of(endpoint), Map.of()));
     }
 
     @Test
@@ -137,6 +127,10 @@ class TextPayloadTest {
 
         assertThatThrownBy(() -> TextPayload.read(List.of(HexFormat.of().formatHex(codec))))
                 .isInstanceOf(Malformed.class);
+    }
+
+    private static Shape message(String type, String field) {
+        return new Shape(type, type, List.of(new Shape(field, "string", List.of())));
     }
 
     private static List<String> pieces(String json) {
