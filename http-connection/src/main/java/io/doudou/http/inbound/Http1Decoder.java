@@ -4,6 +4,7 @@ import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.wire.BodyDecoder;
 import io.doudou.http.wire.LineReader;
+import io.doudou.http.wire.Step;
 import io.netty.buffer.ByteBuf;
 
 import java.util.function.Supplier;
@@ -25,18 +26,6 @@ public final class Http1Decoder {
      * refusal nothing that follows on the connection can be trusted, so the connection reads no
      * further (RFC 9112, 6.3).
      */
-
-    /** The result of a decoding step. */
-    public enum Step {
-        /** More bytes are needed. */
-        MORE,
-        /** The request line and headers are complete: see {@link #head}. */
-        HEAD,
-        /** The next {@link #contentBytes} in the buffer are body; the caller consumes them. */
-        CONTENT,
-        /** The request is complete. */
-        END
-    }
 
     private enum State {
         REQUEST_LINE,
@@ -150,14 +139,11 @@ public final class Http1Decoder {
     }
 
     private Step body(ByteBuf in) {
-        return switch (body.next(in)) {
-            case MORE -> Step.MORE;
-            case CONTENT -> Step.CONTENT;
-            case END -> {
-                reset();
-                yield Step.END;
-            }
-        };
+        var step = body.next(in);
+        if (step == Step.END) {
+            reset();
+        }
+        return step;
     }
 
     private void reset() {

@@ -52,9 +52,6 @@ final class Liveness {
     /** Whether there was a response since the last {@link #listen}. */
     private volatile boolean isHeard = true;
 
-    /** Creates the state of a node that is alive. */
-    Liveness() {}
-
     /** The reason not to wait for the node; empty while it is believed to be alive. */
     Optional<Doubt> doubt() {
         return doubt;

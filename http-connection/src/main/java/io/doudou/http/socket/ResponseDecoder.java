@@ -5,9 +5,11 @@ import io.doudou.fault.Fault;
 import io.doudou.http.wire.BodyDecoder;
 import io.doudou.http.wire.HeaderLines;
 import io.doudou.http.wire.LineReader;
+import io.doudou.http.wire.Step;
 import io.netty.buffer.ByteBuf;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Decodes the responses on an HTTP/1 connection (RFC 9112), as strictly as the server decodes
@@ -21,18 +23,6 @@ final class ResponseDecoder {
 
     /** How many interim responses (1xx) may precede the final one; no node needs more. */
     static final int INTERIM_MAX = 8;
-
-    /** The result of one decoding step. */
-    enum Step {
-        /** More bytes are needed. */
-        MORE,
-        /** The headers are complete: see {@link #status} and {@link #fields}. */
-        HEAD,
-        /** The next {@link #contentBytes} in the buffer are body; the caller consumes them. */
-        CONTENT,
-        /** The response is complete. */
-        END
-    }
 
     private enum State {
         STATUS_LINE,
@@ -85,11 +75,7 @@ final class ResponseDecoder {
                     }
                 }
                 case BODY -> {
-                    return switch (body.next(in)) {
-                        case MORE -> Step.MORE;
-                        case CONTENT -> Step.CONTENT;
-                        case END -> Step.END;
-                    };
+                    return body.next(in);
                 }
             }
         }
@@ -146,12 +132,8 @@ final class ResponseDecoder {
         if (length < STATUS_AT + 3 || line[VERSION.length + 1] != ' ') {
             return false;
         }
-        for (int i = 0; i < VERSION.length; i++) {
-            if (line[i] != VERSION[i]) {
-                return false;
-            }
-        }
-        return isDigit(line[VERSION.length])
+        return Arrays.equals(line, 0, VERSION.length, VERSION, 0, VERSION.length)
+                && isDigit(line[VERSION.length])
                 && isDigit(line[STATUS_AT])
                 && isDigit(line[STATUS_AT + 1])
                 && isDigit(line[STATUS_AT + 2])

@@ -20,16 +20,6 @@ public final class BodyDecoder {
     /** A chunk-size line holds at most 15 digits, and extensions, which are rarely used. */
     private static final int CHUNK_LINE_BYTES_MAX = 256;
 
-    /** The result of a decoding step. */
-    public enum Step {
-        /** More bytes are needed. */
-        MORE,
-        /** The next {@link #contentBytes} in the buffer are body; the caller consumes them. */
-        CONTENT,
-        /** The body is complete. */
-        END
-    }
-
     private enum State {
         COUNTED,
         CHUNK_SIZE,

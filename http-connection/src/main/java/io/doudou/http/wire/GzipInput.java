@@ -2,6 +2,8 @@ package io.doudou.http.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
@@ -96,15 +98,10 @@ public final class GzipInput extends InputStream {
     }
 
     private byte[] trailer() {
-        var trailer = new byte[8];
-        put(trailer, 0, sum.getValue());
-        put(trailer, 4, deflater.getBytesRead());
-        return trailer;
-    }
-
-    private static void put(byte[] trailer, int at, long value) {
-        for (int i = 0; i < 4; i++) {
-            trailer[at + i] = (byte) (value >> (8 * i));
-        }
+        return ByteBuffer.allocate(8)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt((int) sum.getValue())
+                .putInt((int) deflater.getBytesRead())
+                .array();
     }
 }

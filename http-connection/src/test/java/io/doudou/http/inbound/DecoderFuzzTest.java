@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.http.wire.Step;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
@@ -150,9 +151,7 @@ class DecoderFuzzTest {
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
         void take(ByteBuf in) {
-            for (var step = decoder.next(in);
-                    step != Http1Decoder.Step.MORE;
-                    step = decoder.next(in)) {
+            for (var step = decoder.next(in); step != Step.MORE; step = decoder.next(in)) {
                 switch (step) {
                     case HEAD -> head(decoder.head());
                     case CONTENT -> content(in, decoder.contentBytes());
