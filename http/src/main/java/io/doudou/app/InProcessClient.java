@@ -27,26 +27,9 @@ import java.util.OptionalLong;
  * network, so that caller and service share no object, and a call behaves much the same when the
  * service moves to another process.
  */
-final class InProcessClient implements Client {
-
-    private final ServerParts parts;
-    private final String service;
-    private final int answerBytesMax;
-    private final Watchdog watchdog;
-    private final Ticker ticker;
-
-    InProcessClient(
-            ServerParts parts,
-            String service,
-            int answerBytesMax,
-            Watchdog watchdog,
-            Ticker ticker) {
-        this.parts = parts;
-        this.service = service;
-        this.answerBytesMax = answerBytesMax;
-        this.watchdog = watchdog;
-        this.ticker = ticker;
-    }
+record InProcessClient(
+        ServerParts parts, String service, int answerBytesMax, Watchdog watchdog, Ticker ticker)
+        implements Client {
 
     @Override
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {

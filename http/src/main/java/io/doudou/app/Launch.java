@@ -27,8 +27,10 @@ import java.util.Optional;
 /**
  * Launches a program from the command line: reports invalid settings, logs the routes and the
  * address, and ends the process with the right exit status.
+ *
+ * @param logging null for an embedded application
  */
-final class Launch {
+record Launch(Settings settings, @Nullable Logging logging) {
 
     /** The name that the management extension gives the route of its documentation page. */
     private static final String DOCUMENTATION = "GetDoc";
@@ -39,14 +41,6 @@ final class Launch {
 
     /** The idle timeout of nginx and of the load balancers of AWS. */
     private static final Duration USUAL_IDLE_TIMEOUT = Duration.ofSeconds(60);
-
-    private final Settings settings;
-    private final @Nullable Logging logging;
-
-    private Launch(Settings settings, @Nullable Logging logging) {
-        this.settings = settings;
-        this.logging = logging;
-    }
 
     /** Reads the settings and starts logging; ends the process when a setting is wrong. */
     static Launch of(String[] arguments, Plugins plugins) {
@@ -97,10 +91,6 @@ final class Launch {
         }
     }
 
-    Settings settings() {
-        return settings;
-    }
-
     /** Logs the banner, the routes and the address. */
     void started(List<Route> routes, String root, String address) {
         if (logging != null) {
@@ -118,12 +108,9 @@ final class Launch {
             routes.stream()
                     .filter(route -> route.name().equals(DOCUMENTATION))
                     .findFirst()
-                    .ifPresent(page -> logDocumentation(address + root + page.path()));
+                    .map(page -> address + root + page.path())
+                    .ifPresent(url -> LOG.log(Level.INFO, "documentation at {0}", url));
         }
-    }
-
-    private static void logDocumentation(String address) {
-        LOG.log(Level.INFO, "documentation at {0}", address);
     }
 
     /** Warns about methods that require a login when no authenticator is configured. */

@@ -28,7 +28,9 @@ import java.util.logging.Logger;
  * lines of {@link System.Logger} and Netty. This affects the whole process, so it is done only for
  * programs started from a command line.
  */
-final class Logging implements AutoCloseable {
+record Logging(
+        List<LogWriter> writers, LogFormat format, Console console, Optional<LogLibrary> library)
+        implements AutoCloseable {
 
     /** The system property for the JDK's own logging configuration, which takes precedence. */
     private static final String CONFIGURED = "java.util.logging.config.file";
@@ -44,22 +46,6 @@ final class Logging implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Logging.class.getName());
 
-    private final List<LogWriter> writers;
-    private final LogFormat format;
-    private final Console console;
-    private final Optional<LogLibrary> library;
-
-    private Logging(
-            List<LogWriter> writers,
-            LogFormat format,
-            Console console,
-            Optional<LogLibrary> library) {
-        this.writers = List.copyOf(writers);
-        this.format = format;
-        this.console = console;
-        this.library = library;
-    }
-
     /**
      * Starts logging according to the settings, or through a configured logging library.
      *
@@ -72,7 +58,7 @@ final class Logging implements AutoCloseable {
             return new Logging(
                     writers(settings, format, console), format, console, Optional.empty());
         }
-        var library = library();
+        var library = findLibrary();
         var writers =
                 library.filter(LogLibrary::isConfigured)
                         .map(all -> List.of(output(new LibraryOutput(all), console.charset())))
@@ -83,13 +69,11 @@ final class Logging implements AutoCloseable {
         return new Logging(writers, format, console, library);
     }
 
-    private static Optional<LogLibrary> library() {
-        for (var found : ServiceLoader.load(LogLibrary.class, LogLibrary.class.getClassLoader())) {
-            if (found.isPresent()) {
-                return Optional.of(found);
-            }
-        }
-        return Optional.empty();
+    private static Optional<LogLibrary> findLibrary() {
+        return ServiceLoader.load(LogLibrary.class, LogLibrary.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(LogLibrary::isPresent)
+                .findFirst();
     }
 
     private static void connect(
@@ -180,10 +164,6 @@ final class Logging implements AutoCloseable {
 
     LoggerLevels levels() {
         return new LoggerLevels(library);
-    }
-
-    Console console() {
-        return console;
     }
 
     /** Flushes the queued lines. Idempotent. */

@@ -6,16 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the startup output: the banner and the route table. */
-final class StartText {
+record StartText(Console console) {
 
     private static final String[] HEADINGS = {"NAME", "METHOD", "PATTERN"};
     private static final String GAP = "  ";
-
-    private final Console console;
-
-    StartText(Console console) {
-        this.console = console;
-    }
 
     /** The text in a frame. */
     String banner(String text) {

@@ -17,19 +17,11 @@ import java.util.function.Supplier;
  * Content negotiation: callers that name the media type of {@link Encodings#ofRoutes} may send and
  * receive that encoding. All others get the JSON that the OpenAPI document describes.
  */
-final class ChosenEncoding implements Filter {
+record ChosenEncoding(Procedure procedure, Supplier<ServiceShapes> shapes) implements Filter {
 
     private static final Codec CODEC = Encodings.ofRoutes();
     private static final String TYPE = CODEC.contentType();
     private static final String JSON = "application/json";
-
-    private final Procedure procedure;
-    private final Supplier<ServiceShapes> shapes;
-
-    private ChosenEncoding(Procedure procedure, Supplier<ServiceShapes> shapes) {
-        this.procedure = procedure;
-        this.shapes = shapes;
-    }
 
     /** Adds this encoding to a route, unless it streams, returns no JSON or has no procedure. */
     static Route offered(Route route, Supplier<ServiceShapes> shapes) {

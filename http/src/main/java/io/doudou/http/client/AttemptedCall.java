@@ -26,8 +26,6 @@ import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Conversation;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,37 +33,22 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /** Adapts a request to the call interface of protocol clients. */
-final class AttemptedCall implements NodeCall {
-
-    private final Outgoing request;
-    private final @Nullable Invocation invocation;
-    private final NodeTransport transport;
-    private final TimeLimit limit;
-    private final NodeResponse.Shape expected;
-    private final Ticker ticker;
-
-    AttemptedCall(
-            Outgoing request,
-            NodeTransport transport,
-            TimeLimit limit,
-            NodeResponse.Shape expected,
-            Ticker ticker) {
-        this.request = request;
-        this.transport = transport;
-        this.limit = limit;
-        this.expected = expected;
-        this.ticker = ticker;
-        this.invocation = request.invocation().orElse(null);
-    }
+record AttemptedCall(
+        Outgoing request,
+        NodeTransport transport,
+        TimeLimit limit,
+        NodeResponse.Shape expected,
+        Ticker ticker)
+        implements NodeCall {
 
     /**
      * @throws Malformed when the request cannot be a call of a procedure
      */
     private Invocation invocation() {
-        if (invocation == null) {
+        if (request.invocation().isEmpty()) {
             throw new Malformed(label() + ": files travel over HTTP only");
         }
-        return invocation;
+        return request.invocation().get();
     }
 
     @Override

@@ -26,8 +26,13 @@ import java.util.function.Consumer;
 /**
  * Converts exceptions to responses; no other class does. {@code docs/faults.md} lists the mapping.
  * Thread-safe.
+ *
+ * @param cancelledStatus the status of a cancelled request
+ * @param admission provides the authentication challenge
+ * @param form the format of HTTP errors; null: problem documents
  */
-public final class FaultResponses {
+public record FaultResponses(
+        int cancelledStatus, Admission admission, @Nullable ErrorForm<?> form, int invalidStatus) {
 
     private static final Logger LOG = System.getLogger(FaultResponses.class.getName());
 
@@ -36,37 +41,14 @@ public final class FaultResponses {
 
     private static final int INVALID = 400;
 
-    private final int cancelledStatus;
-    private final Admission admission;
-    private final @Nullable ErrorForm<?> form;
-    private final int invalidStatus;
-
-    /**
-     * Creates an instance that writes problem documents.
-     *
-     * @param cancelledStatus the status of a request that was cancelled
-     */
+    /** Creates an instance that writes problem documents. */
     public FaultResponses(int cancelledStatus) {
         this(cancelledStatus, Admission.open());
     }
 
-    /**
-     * @param cancelledStatus the status of a cancelled request
-     * @param admission provides the authentication challenge
-     */
+    /** Like {@link #FaultResponses(int)}, for a server with logins. */
     public FaultResponses(int cancelledStatus, Admission admission) {
         this(cancelledStatus, admission, null, INVALID);
-    }
-
-    private FaultResponses(
-            int cancelledStatus,
-            Admission admission,
-            @Nullable ErrorForm<?> form,
-            int invalidStatus) {
-        this.cancelledStatus = cancelledStatus;
-        this.admission = admission;
-        this.form = form;
-        this.invalidStatus = invalidStatus;
     }
 
     /**

@@ -18,20 +18,10 @@ import java.util.OptionalLong;
  * Binds the call scope of each incoming request: its id, which is accepted or created and returned
  * to the caller, its deadline, its metadata, and its trace.
  */
-public final class Scope implements Filter {
+public record Scope(Ticker ticker, Deadline deadline, RequestIds ids) implements Filter {
 
     /** The address of callers in this process. */
     private static final String MEMORY = "memory";
-
-    private final Ticker ticker;
-    private final Deadline deadline;
-    private final RequestIds ids;
-
-    public Scope(Ticker ticker, Deadline deadline, RequestIds ids) {
-        this.ticker = ticker;
-        this.deadline = deadline;
-        this.ids = ids;
-    }
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {

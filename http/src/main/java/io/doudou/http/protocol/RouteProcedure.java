@@ -41,36 +41,25 @@ import java.util.function.Supplier;
 /**
  * A method of a service that other protocols can call: turns a call into the request that the
  * method's route expects, and sends it through the same filters to the same handler. Thread-safe.
+ *
+ * @param protocol that calls it
+ * @param endpoint the route behind its filters
+ * @param place null when it is called by its name
  */
-final class RouteProcedure implements Procedure {
+record RouteProcedure(
+        String name,
+        String service,
+        Request.Protocol protocol,
+        Endpoint endpoint,
+        Supplier<ServiceShapes> descriptors,
+        @Nullable Place place)
+        implements Procedure {
 
     private static final Body.Bytes NOTHING = new Body.Bytes(new byte[] {'{', '}'});
     private static final String ACCEPT_ENCODING = "Accept-Encoding";
 
-    private final String name;
-    private final String service;
-    private final Request.Protocol protocol;
-    private final Endpoint endpoint;
-    private final Supplier<ServiceShapes> shapes;
-    private final @Nullable Place place;
-
     /** The route match for the path of a request. */
     record Place(Dispatcher dispatcher, Target target, RouteTable.Found found) {}
-
-    /**
-     * A procedure that is called by its name.
-     *
-     * @param protocol that calls it
-     * @param endpoint the route behind its filters
-     */
-    RouteProcedure(
-            String name,
-            String service,
-            Request.Protocol protocol,
-            Endpoint endpoint,
-            Supplier<ServiceShapes> shapes) {
-        this(name, service, protocol, endpoint, shapes, null);
-    }
 
     /** A procedure that is called at the path of its route. */
     RouteProcedure(Request.Protocol protocol, Place place) {
@@ -83,38 +72,13 @@ final class RouteProcedure implements Procedure {
                 place);
     }
 
-    private RouteProcedure(
-            String name,
-            String service,
-            Request.Protocol protocol,
-            Endpoint endpoint,
-            Supplier<ServiceShapes> shapes,
-            @Nullable Place place) {
-        this.name = name;
-        this.service = service;
-        this.protocol = protocol;
-        this.endpoint = endpoint;
-        this.shapes = shapes;
-        this.place = place;
-    }
-
     RoutePace pace() {
         return endpoint.pace();
     }
 
     @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public String service() {
-        return service;
-    }
-
-    @Override
     public ServiceShapes shapes() {
-        return shapes.get();
+        return descriptors.get();
     }
 
     @Override

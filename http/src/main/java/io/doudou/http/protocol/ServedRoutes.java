@@ -98,7 +98,7 @@ public final class ServedRoutes implements Served {
             procedures.put(
                     name,
                     new RouteProcedure(
-                            name, service.service(), protocol, endpoint, service.shapes()));
+                            name, service.service(), protocol, endpoint, service.shapes(), null));
         }
     }
 
@@ -176,7 +176,7 @@ public final class ServedRoutes implements Served {
                         .consuming(MediaType.ITEMS)
                         .producing(MediaType.ITEMS);
         var endpoint = dispatcher.beside(route);
-        return new RouteProcedure(name, service, protocol, endpoint, () -> shapes);
+        return new RouteProcedure(name, service, protocol, endpoint, () -> shapes, null);
     }
 
     private static Response answer(Own answers, Request request) {

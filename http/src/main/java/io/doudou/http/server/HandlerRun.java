@@ -23,38 +23,22 @@ import java.util.OptionalLong;
 /**
  * The task of a handler's thread for one exchange: runs the handler and reads the response body
  * while it is sent. Sends small responses itself if possible; the loop sends the others.
+ *
+ * @param direct null when only the loop may send the response
  */
-final class HandlerRun implements Runnable {
+record HandlerRun(
+        ServerExchange exchange,
+        MemoryBudget budget,
+        ExchangeConnection connection,
+        @Nullable DirectResponse direct,
+        Handler handler,
+        Request request)
+        implements Runnable {
 
     /** A response in memory up to this size is sent in one piece. */
     private static final int WHOLE_BYTES_MAX = 256 << 10;
 
     private static final Logger LOG = System.getLogger(HandlerRun.class.getName());
-
-    private final ServerExchange exchange;
-    private final MemoryBudget budget;
-    private final ExchangeConnection connection;
-    private final @Nullable DirectResponse direct;
-    private final Handler handler;
-    private final Request request;
-
-    /**
-     * @param direct null when only the loop may send the response
-     */
-    HandlerRun(
-            ServerExchange exchange,
-            MemoryBudget budget,
-            ExchangeConnection connection,
-            @Nullable DirectResponse direct,
-            Handler handler,
-            Request request) {
-        this.exchange = exchange;
-        this.budget = budget;
-        this.connection = connection;
-        this.direct = direct;
-        this.handler = handler;
-        this.request = request;
-    }
 
     @Override
     public void run() {

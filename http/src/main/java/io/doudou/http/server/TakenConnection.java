@@ -14,15 +14,8 @@ import java.util.function.IntConsumer;
  * An HTTP/1 connection that one call has taken over: its exchange reads all input and writes raw
  * bytes, without headers or chunks. Confined to the connection's event loop.
  */
-final class TakenConnection implements ExchangeConnection {
-
-    private final Http1Connection connection;
-    private final Http1Output output;
-
-    TakenConnection(Http1Connection connection, Http1Output output) {
-        this.connection = connection;
-        this.output = output;
-    }
+record TakenConnection(Http1Connection connection, Http1Output output)
+        implements ExchangeConnection {
 
     @Override
     public EventLoop loop() {

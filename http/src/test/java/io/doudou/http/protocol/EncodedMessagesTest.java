@@ -79,7 +79,12 @@ class EncodedMessagesTest {
         var pace = new HandlerThreads(HandlerThreads.Mode.VIRTUAL, Ticker.system()).pace("Double");
         var endpoint = new Endpoint(route, chain, pace, Endpoint.Intake.WHOLE);
         return new RouteProcedure(
-                "Doubler.Double", "doubler", Request.Protocol.OTHER, endpoint, () -> Digits.SHAPES);
+                "Doubler.Double",
+                "doubler",
+                Request.Protocol.OTHER,
+                endpoint,
+                () -> Digits.SHAPES,
+                null);
     }
 
     private static Call call(Value argument, Optional<Call.Encoding> encoding) {
