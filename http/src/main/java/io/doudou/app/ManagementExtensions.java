@@ -16,19 +16,12 @@ import java.util.function.Function;
 record ManagementExtensions(List<Surface> all) {
 
     static ManagementExtensions find() {
-        var found = new ArrayList<Surface>();
-        for (var surface : ServiceLoader.load(Surface.class, Surface.class.getClassLoader())) {
-            found.add(surface);
-        }
-        return new ManagementExtensions(found);
+        var found = ServiceLoader.load(Surface.class, Surface.class.getClassLoader()).stream();
+        return new ManagementExtensions(found.map(ServiceLoader.Provider::get).toList());
     }
 
     List<Option<?>> options() {
-        var options = new ArrayList<Option<?>>();
-        for (var surface : all) {
-            options.addAll(surface.options());
-        }
-        return options;
+        return all.stream().flatMap(surface -> surface.options().stream()).toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.doudou.http.Tracing;
 import io.doudou.http.dispatch.Admission;
 import io.doudou.http.dispatch.ErrorForms;
 import io.doudou.http.dispatch.FilterSettings;
+import io.doudou.http.protocol.ServedRoutes;
 import io.doudou.http.server.HttpServer;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.ServerParts;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -73,16 +75,15 @@ record ServerSetup(
             BooleanSupplier isReady) {
         var inFlight = new InFlight();
         var parts = ServerParts.of(settings, ticker, routes, filterSettings(tracing, inFlight));
-        var incoming =
-                new IncomingCalls(
-                        parts.dispatcher(),
-                        announced(),
-                        protocols,
-                        connections.codecs(),
-                        settings,
-                        ticker,
-                        isReady);
-        incoming.open(parts.threads(), connections.broker());
+        var dispatcher = parts.dispatcher();
+        var announced = announced();
+        var codecs = connections.codecs();
+        Function<String, ServedRoutes> served =
+                name ->
+                        new ServedRoutes(
+                                name, dispatcher, announced, codecs, settings, ticker, isReady);
+        var incoming = new IncomingCalls(protocols, served);
+        incoming.open(dispatcher, parts.threads(), connections.broker());
         var server = connections.shares() ? new NoPort() : listen(parts, inFlight);
         var carried = incoming.carried(connections.callProtocols());
         var address = address(server, incoming, carried).withPages(server);
@@ -90,7 +91,7 @@ record ServerSetup(
                 settings,
                 server,
                 carried.map(IncomingCalls.Carried::arrivals),
-                new Announcement(settings, connections.registry(), announced(), address, random),
+                new Announcement(settings, connections.registry(), announced, address, random),
                 subscriptions,
                 parts,
                 services,
@@ -155,8 +156,9 @@ record ServerSetup(
             var calls = carried.get();
             return AnnouncedAddress.in(calls.protocol(), transport, calls.arrivals().address());
         }
-        return AnnouncedAddress.http(
-                transport, advertised(server.address()) + incoming.root(transport));
+        var base = advertised(server.address());
+        var root = incoming.isByPath(transport) ? settings.get(HttpOptions.ROUTE_ROOT_PATH) : "";
+        return AnnouncedAddress.http(transport, base + root);
     }
 
     /** Asking the registry for the host joins a cluster, so only programs with services do that. */

@@ -31,14 +31,12 @@ final class Versions {
     static List<Route> merged(List<Routes> services) {
         var versions = new LinkedHashMap<Place, Map<String, Route>>();
         for (var service : services) {
-            for (var route : service.list()) {
-                service.version()
-                        .ifPresent(
-                                version ->
-                                        versions.computeIfAbsent(
-                                                        Place.of(version, route),
-                                                        _ -> new LinkedHashMap<>())
-                                                .put(version.value(), route));
+            if (service.version().isPresent()) {
+                var version = service.version().get();
+                for (var route : service.list()) {
+                    versions.computeIfAbsent(Place.of(version, route), _ -> new LinkedHashMap<>())
+                            .put(version.value(), route);
+                }
             }
         }
         versions.values().removeIf(several -> several.size() < 2);

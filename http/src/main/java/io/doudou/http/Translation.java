@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -68,16 +69,18 @@ final class Translation implements Filter {
     }
 
     private static String translated(String detail, List<Properties> texts) {
-        return KEY.matcher(detail)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        texts.stream()
-                                                .map(each -> each.getProperty(found.group(1)))
-                                                .filter(text -> text != null)
-                                                .findFirst()
-                                                .map(text -> filled(text, found.group(2)))
-                                                .orElse(found.group(3))));
+        return KEY.matcher(detail).replaceAll(key -> Matcher.quoteReplacement(message(key, texts)));
+    }
+
+    /** The message of the first bundle that has the key, else the fallback text. */
+    private static String message(MatchResult key, List<Properties> texts) {
+        for (var bundle : texts) {
+            var text = bundle.getProperty(key.group(1));
+            if (text != null) {
+                return filled(text, key.group(2));
+            }
+        }
+        return key.group(3);
     }
 
     /** Interpolates the attributes of the constraint into a message. */

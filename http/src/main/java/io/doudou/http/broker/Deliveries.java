@@ -23,7 +23,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Receives posted messages; responds with 200 when the receiver has processed the message. */
 public final class Deliveries implements RequestProtocols {
@@ -62,16 +61,6 @@ public final class Deliveries implements RequestProtocols {
     }
 
     private record Delivered(Endpoint endpoint) implements ProtocolRequest {
-
-        @Override
-        public OptionalLong leftNanos() {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public boolean isReconnecting() {
-            return false;
-        }
 
         @Override
         public Response refused(Response problem) {

@@ -64,14 +64,11 @@ public record CallProtocols(
      * @throws IllegalArgumentException when this application has another one
      */
     Transport transport(String wanted) {
-        return other.filter(transport -> name.equals(wanted))
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "it is reached by the transport "
-                                                + wanted
-                                                + ", but this application has "
-                                                + name
-                                                + " (GDD_TRANSPORT)"));
+        if (other.isEmpty() || !name.equals(wanted)) {
+            throw new IllegalArgumentException(
+                    "it is reached by the transport %s, but this application has %s (GDD_TRANSPORT)"
+                            .formatted(wanted, name));
+        }
+        return other.get();
     }
 }

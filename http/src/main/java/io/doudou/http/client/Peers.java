@@ -171,7 +171,9 @@ final class Peers implements AutoCloseable {
                         .collect(Collectors.toSet());
         for (var node : before.nodes()) {
             var peer = before.peers().get(node.id());
-            if (peer != null && !listed.contains(node.id()) && !hasLeft(node)) {
+            if (peer != null
+                    && !listed.contains(node.id())
+                    && !hasStatus(node, Sighting.Status.LEFT)) {
                 peers.put(node.id(), peer.as(suspect(node)));
             }
         }
@@ -181,9 +183,8 @@ final class Peers implements AutoCloseable {
         }
     }
 
-    private boolean hasLeft(Node node) {
-        var status = registry.status(service, node.id());
-        return status.filter(Sighting.Status.LEFT::equals).isPresent();
+    private boolean hasStatus(Node node, Sighting.Status status) {
+        return registry.status(service, node.id()).filter(status::equals).isPresent();
     }
 
     private static Node suspect(Node node) {
@@ -231,10 +232,7 @@ final class Peers implements AutoCloseable {
 
     /** A node that left finishes its calls; one that is dead never will. */
     private void end(Peer gone) {
-        var isDead =
-                registry.status(service, gone.node().id())
-                        .filter(Sighting.Status.DEAD::equals)
-                        .isPresent();
+        var isDead = hasStatus(gone.node(), Sighting.Status.DEAD);
         gone.transport().registered(isDead ? Sighting.Status.DEAD : Sighting.Status.LEFT);
         gone.transport().close();
     }

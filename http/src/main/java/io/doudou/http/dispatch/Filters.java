@@ -76,15 +76,10 @@ public final class Filters {
 
     /** Decompresses the body of a request, unless its route takes a raw stream or one of values. */
     private Handler decompressed(Route route, Handler handler) {
-        return route.consumes()
-                .map(
-                        type ->
-                                switch (type) {
-                                    case JSON, FORM, MULTIPART, WHOLE ->
-                                            decompression.around(handler);
-                                    case ITEMS, OCTETS, ANY -> handler;
-                                })
-                .orElse(handler);
+        return switch (route.consumes().orElse(MediaType.ANY)) {
+            case JSON, FORM, MULTIPART, WHOLE -> decompression.around(handler);
+            case ITEMS, OCTETS, ANY -> handler;
+        };
     }
 
     private Handler innermost(Route route) {

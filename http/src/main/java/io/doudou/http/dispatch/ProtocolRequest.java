@@ -11,10 +11,14 @@ public interface ProtocolRequest {
     Endpoint endpoint();
 
     /** The caller's timeout, which covers streams, too; empty if it sends none. */
-    OptionalLong leftNanos();
+    default OptionalLong leftNanos() {
+        return OptionalLong.empty();
+    }
 
     /** Whether the client opens another connection when a response announces that this one ends. */
-    boolean isReconnecting();
+    default boolean isReconnecting() {
+        return false;
+    }
 
     /** Whether the protocol itself detects that the client is gone. */
     default boolean isWatching() {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.InputStream;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** A marker body for a response whose call takes over the connection, as in an upgrade. */
 public final class TakenOver extends InputStream {
@@ -65,16 +64,6 @@ public final class TakenOver extends InputStream {
         private Response answer(Request request) throws Exception {
             var pieces = by.begin(new Arrival(opening, request));
             return Replies.response(new Reply.Streaming(200, HeaderList.of(), pieces));
-        }
-
-        @Override
-        public OptionalLong leftNanos() {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public boolean isReconnecting() {
-            return false;
         }
 
         @Override

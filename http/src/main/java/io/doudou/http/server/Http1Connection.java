@@ -608,20 +608,14 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     private void linger(long nowNanos) {
         if (writes.isWaiting()) {
             sinceNanos = nowNanos;
-        } else {
-            closeAfter(nowNanos - sinceNanos, isAwaited ? AWAITED_NANOS : LINGER_NANOS);
+        } else if (nowNanos - sinceNanos > (isAwaited ? AWAITED_NANOS : LINGER_NANOS)) {
+            output.close();
         }
     }
 
     private void dismissAfter(long age, long limit) {
         if (age > limit) {
             dismiss();
-        }
-    }
-
-    private void closeAfter(long age, long limit) {
-        if (age > limit) {
-            output.close();
         }
     }
 }
