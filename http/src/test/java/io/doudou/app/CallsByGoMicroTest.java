@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 
 /** The bytes of go-micro's calls over HTTP, as its programs send them. */
 class CallsByGoMicroTest {
@@ -105,9 +106,15 @@ class CallsByGoMicroTest {
         return client.send(request, BodyHandlers.ofString());
     }
 
-    private static HttpResponse<String> call(String endpoint, String body)
+    private static HttpResponse<String> call(String endpoint, String body, String... more)
             throws IOException, InterruptedException {
-        return post(body, "Content-Type", "application/json", "Micro-Endpoint", endpoint);
+        return post(service, body, headers(endpoint, more));
+    }
+
+    /** The headers of a call in JSON, and more names and values. */
+    private static String[] headers(String endpoint, String... more) {
+        var first = Stream.of("Content-Type", "application/json", "Micro-Endpoint", endpoint);
+        return Stream.concat(first, Stream.of(more)).toArray(String[]::new);
     }
 
     private static String error(HttpResponse<?> answer) {
@@ -118,16 +125,8 @@ class CallsByGoMicroTest {
     void behindATrustedProxyACallHasItsParameters() throws Exception {
         var settings = Local.settings(Map.of("GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1"));
         try (var behind = Application.with(settings).serve(routes()).start()) {
-            var answer =
-                    post(
-                            behind,
-                            "{\"name\":\"n\",\"numbers\":[1,2]}",
-                            "Content-Type",
-                            "application/json",
-                            "Micro-Endpoint",
-                            "Greeter.GetSum",
-                            "X-Forwarded-For",
-                            "10.0.0.7");
+            var headers = headers("Greeter.GetSum", "X-Forwarded-For", "10.0.0.7");
+            var answer = post(behind, "{\"name\":\"n\",\"numbers\":[1,2]}", headers);
             assertThat(answer.body()).isEqualTo("\"n3\"");
         }
     }
@@ -184,15 +183,7 @@ class CallsByGoMicroTest {
     @Test
     void aCallWithTheHeaderOfAStreamIsACallWhenItsProcedureDoesNotStream() throws Exception {
         for (var endpoint : List.of("Greeter.Hello", "Greeter.Nope")) {
-            var answer =
-                    post(
-                            "{\"name\":\"a\"}",
-                            "Content-Type",
-                            "application/json",
-                            "Micro-Endpoint",
-                            endpoint,
-                            "Micro-Stream",
-                            "7");
+            var answer = call(endpoint, "{\"name\":\"a\"}", "Micro-Stream", "7");
             assertThat(answer.body() + error(answer))
                     .isIn("\"Hello a\"", "rpc: can't find method Nope");
         }
@@ -243,9 +234,7 @@ class CallsByGoMicroTest {
                         .procedure("Greeter.Wait", Passing.BODY);
         var routes = Routes.of("greeter", CallsByGoMicroTest.class).route(waiting);
         try (var slow = Application.with(settings).serve(routes).start()) {
-            String[] fields = {
-                "Content-Type", "application/json", "Micro-Endpoint", "Greeter.Wait"
-            };
+            var fields = headers("Greeter.Wait");
             var late = post(slow, "{}", fields);
             assertThat(late.statusCode()).isEqualTo(200);
             assertThat(error(late))
@@ -273,12 +262,9 @@ class CallsByGoMicroTest {
     @Test
     void metadataAreHeadersAndTheLimitIsNotAmongThem() throws Exception {
         var answer =
-                post(
-                        "{}",
-                        "Content-Type",
-                        "application/json",
-                        "Micro-Endpoint",
+                call(
                         "Greeter.GetMeta",
+                        "{}",
                         "Micro-From-Service",
                         "script",
                         "Timeout",

@@ -109,15 +109,19 @@ class GrpcStreamsTest {
                 Source.from(
                         sink -> {
                             try {
-                                while (true) {
-                                    sink.put(word(LONG));
-                                    made.incrementAndGet();
-                                }
+                                putForEver(sink);
                             } finally {
                                 left.countDown();
                             }
                         });
         return Response.items(request, TEXTS, words);
+    }
+
+    private void putForEver(Source.Sink<Map<String, String>> sink) throws InterruptedException {
+        while (true) {
+            sink.put(word(LONG));
+            made.incrementAndGet();
+        }
     }
 
     private static Response join(Request request) {
@@ -248,15 +252,7 @@ class GrpcStreamsTest {
 
     @Test
     void aSenderIsSlowedByAReceiverThatDoesNotRead() throws Exception {
-        var endless =
-                Source.<Map<String, String>>from(
-                        sink -> {
-                            while (true) {
-                                sink.put(word(LONG));
-                                made.incrementAndGet();
-                            }
-                        });
-        try (var answers = talks.items(call("Echo", endless), TEXTS)) {
+        try (var answers = talks.items(call("Echo", Source.from(this::putForEver)), TEXTS)) {
             assertThat(answers.next()).isEqualTo(word(LONG));
             expectStandstill();
         }

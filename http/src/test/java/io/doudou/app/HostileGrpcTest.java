@@ -91,10 +91,6 @@ class HostileGrpcTest {
         open("application/grpc", path, flags, more);
     }
 
-    private void openAs(String type, String path) throws IOException {
-        open(type, path, 0);
-    }
-
     private void open(String type, String path, int flags, String... more) throws IOException {
         var headers = Stream.concat(Stream.of("content-type", type), Stream.of(more));
         client.post(1, flags, path, headers.toArray(String[]::new));
@@ -103,6 +99,12 @@ class HostileGrpcTest {
     private void send(String hex, int flags) throws IOException {
         var bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
         client.frame(RawHttp2.DATA, flags, 1, bytes);
+    }
+
+    /** Sends a whole request. */
+    private void call(String path, String hex, String... headers) throws IOException {
+        open(path, 0, headers);
+        send(hex, RawHttp2.END_STREAM);
     }
 
     /** Expects the status in the trailers, as a literal because HPACK has not indexed it yet. */
@@ -118,8 +120,7 @@ class HostileGrpcTest {
 
     @Test
     void aCallIsAnswered() throws IOException {
-        open("/Greeter/Hello", 0);
-        send(JOHN, RawHttp2.END_STREAM);
+        call("/Greeter/Hello", JOHN);
         assertThat(client.next(RawHttp2.DATA).text()).endsWith("John");
         expectStatus(0);
     }
@@ -137,16 +138,14 @@ class HostileGrpcTest {
         "Chat, 00 00000006 0a044a6f686e 00 00000006 0a04"
     })
     void malformedFramesAreAnInternalError(String method, String content) throws IOException {
-        open("/Greeter/" + method, 0);
-        send(content, RawHttp2.END_STREAM);
+        call("/Greeter/" + method, content);
         expectStatus(13);
     }
 
     @ParameterizedTest
     @CsvSource({"Hello, 00 00000003 0affff", "Chat, 00 00000003 0affff"})
     void aMalformedMessageIsAnInvalidArgument(String method, String content) throws IOException {
-        open("/Greeter/" + method, 0);
-        send(content, RawHttp2.END_STREAM);
+        call("/Greeter/" + method, content);
         expectStatus(3);
     }
 
@@ -159,23 +158,21 @@ class HostileGrpcTest {
     @ParameterizedTest
     @CsvSource({"10", "S", "123456789S", "-1S", "10s", "0x1S", "1.5S", "'1 S'"})
     void aMalformedTimeoutIsAnInvalidArgument(String timeout) throws IOException {
-        open("/Greeter/Hello", 0, "grpc-timeout", timeout);
-        send(JOHN, RawHttp2.END_STREAM);
+        call("/Greeter/Hello", JOHN, "grpc-timeout", timeout);
         expectStatus(3);
     }
 
     @ParameterizedTest
     @CsvSource({"99999999H", "99999999n", "1M"})
     void aTimeoutMayHaveEightDigits(String timeout) throws IOException {
-        open("/Greeter/Hello", 0, "grpc-timeout", timeout);
-        send(JOHN, RawHttp2.END_STREAM);
+        call("/Greeter/Hello", JOHN, "grpc-timeout", timeout);
         expectStatus(0);
     }
 
     @ParameterizedTest
     @CsvSource({"application/grpc+xml", "application/grpc+", "application/grpc;a=b+c"})
     void onlyAnEncodingThatIsKnownIsImplemented(String type) throws IOException {
-        openAs(type, "/Greeter/Hello");
+        open(type, "/Greeter/Hello", 0);
         send(JOHN, RawHttp2.END_STREAM);
         expectStatus(type.contains(";") ? 0 : 12);
     }
@@ -183,7 +180,7 @@ class HostileGrpcTest {
     @ParameterizedTest
     @CsvSource({"application/grpc-web", "application/grpc-web+proto", "application/grpcx", "text"})
     void otherRequestsAreHandledAsHttp(String type) throws IOException {
-        openAs(type, "/Greeter/Hello");
+        open(type, "/Greeter/Hello", 0);
         send(JOHN, RawHttp2.END_STREAM);
         var headers = client.next(RawHttp2.HEADERS);
         assertThat(headers.text()).contains("application/problem+json");
@@ -200,16 +197,14 @@ class HostileGrpcTest {
     @ParameterizedTest
     @CsvSource({"/", "/Greeter", "/Greeter/", "//", "/Greeter/Nope", "/Nope/Hello", "/./Hello"})
     void anUnknownProcedureIsUnimplemented(String path) throws IOException {
-        open(path, 0);
-        send(JOHN, RawHttp2.END_STREAM);
+        call(path, JOHN);
         expectStatus(12);
     }
 
     @ParameterizedTest
     @CsvSource({"Hello", "Chat"})
     void otherCompressionThanGzipIsUnimplemented(String method) throws IOException {
-        open("/Greeter/" + method, 0, "grpc-encoding", "snappy");
-        send("01" + JOHN.substring(2), RawHttp2.END_STREAM);
+        call("/Greeter/" + method, "01" + JOHN.substring(2), "grpc-encoding", "snappy");
         var headers = client.next(RawHttp2.HEADERS);
         assertThat(headers.text()).contains("grpc-accept-encoding\ridentity,gzip");
         assertThat(headers.text()).contains("grpc-status\00212");
@@ -227,8 +222,11 @@ class HostileGrpcTest {
 
     @Test
     void aCompressedMessageIsDecompressed() throws IOException {
-        open("/Greeter/Hello", 0, "grpc-encoding", "gzip");
-        send(packed(HexFormat.of().parseHex("0a044a6f686e")), RawHttp2.END_STREAM);
+        call(
+                "/Greeter/Hello",
+                packed(HexFormat.of().parseHex("0a044a6f686e")),
+                "grpc-encoding",
+                "gzip");
         assertThat(client.next(RawHttp2.DATA).text()).endsWith("John");
         expectStatus(0);
     }
@@ -236,16 +234,14 @@ class HostileGrpcTest {
     @ParameterizedTest
     @CsvSource({"Hello", "Chat"})
     void aFalselyFlaggedMessageIsAnInternalError(String method) throws IOException {
-        open("/Greeter/" + method, 0, "grpc-encoding", "gzip");
-        send("01" + JOHN.substring(2), RawHttp2.END_STREAM);
+        call("/Greeter/" + method, "01" + JOHN.substring(2), "grpc-encoding", "gzip");
         expectStatus(13);
     }
 
     @ParameterizedTest
     @CsvSource({"Hello", "Chat"})
     void aMessageTooLargeAfterDecompressionIsResourceExhausted(String method) throws IOException {
-        open("/Greeter/" + method, 0, "grpc-encoding", "gzip");
-        send(packed(new byte[100_000]), RawHttp2.END_STREAM);
+        call("/Greeter/" + method, packed(new byte[100_000]), "grpc-encoding", "gzip");
         expectStatus(8);
     }
 

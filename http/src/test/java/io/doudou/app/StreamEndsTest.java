@@ -3,6 +3,7 @@ package io.doudou.app;
 import static io.doudou.http.Codecs.TEXT;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Fault;
@@ -22,6 +23,7 @@ import io.doudou.http.StuckHandler;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -190,7 +192,8 @@ class StreamEndsTest {
         return Call.of("Said", "GET", "/said").procedure("Words.Said", Passing.NAMED);
     }
 
-    private static void assertFault(Fault fault, int status, String code) {
+    private static void assertFault(ThrowingCallable call, int status, String code) {
+        var fault = assertThatExceptionOfType(Fault.class).isThrownBy(call).actual();
         assertThat(fault.status()).isEqualTo(status);
         assertThat(fault.code()).isEqualTo(code);
     }
@@ -207,9 +210,7 @@ class StreamEndsTest {
         words.add("one");
         try (var answers = client.items(chattingOf(asked()), TEXT)) {
             assertThat(answers.next()).isEqualTo("re: one");
-            assertThatThrownBy(answers::next)
-                    .isInstanceOfSatisfying(
-                            Fault.class, fault -> assertFault(fault, 408, "body.timeout"));
+            assertFault(answers::next, 408, "body.timeout");
         }
     }
 
@@ -220,9 +221,7 @@ class StreamEndsTest {
     void aStreamThatIsOnlyTakenEndsInTheSameWay(Way way) throws Exception {
         var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         var call = Procedures.call("Words.Gather").items("texts", TEXT, asked());
-        assertThatThrownBy(() -> client.json(call, TEXT))
-                .isInstanceOfSatisfying(
-                        Fault.class, fault -> assertFault(fault, 408, "body.timeout"));
+        assertFault(() -> client.json(call, TEXT), 408, "body.timeout");
     }
 
     @Test
@@ -354,9 +353,7 @@ class StreamEndsTest {
             assertThat(chat.next()).isEqualTo("re: hi");
             service.close();
             for (var stream : List.of(heard, chat)) {
-                assertThatThrownBy(stream::next)
-                        .isInstanceOfSatisfying(
-                                Fault.class, fault -> assertFault(fault, 503, "server.stopping"));
+                assertFault(stream::next, 503, "server.stopping");
             }
         }
     }

@@ -38,6 +38,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -397,8 +398,11 @@ class StreamedCallsTest {
 
     // Other processes.
 
-    private static HttpRequest get(String path, String accept) {
-        return get(here, path, accept);
+    /** The whole response that a client of another framework gets. */
+    private static HttpResponse<String> fetch(String path, String accept) throws Exception {
+        try (var foreign = HttpClient.newHttpClient()) {
+            return foreign.send(get(here, path, accept), BodyHandlers.ofString());
+        }
     }
 
     private static HttpRequest get(Application service, String path, String accept) {
@@ -409,39 +413,28 @@ class StreamedCallsTest {
 
     @Test
     void aForeignClientGetsLinesOfJson() throws Exception {
-        try (var foreign = HttpClient.newHttpClient()) {
-            var answer = foreign.send(get("/count?to=3", "*/*"), BodyHandlers.ofString());
-            assertThat(answer.headers().firstValue("Content-Type"))
-                    .hasValue("application/x-ndjson");
-            assertThat(answer.body()).isEqualTo("1\n2\n3\n");
-        }
+        var answer = fetch("/count?to=3", "*/*");
+        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/x-ndjson");
+        assertThat(answer.body()).isEqualTo("1\n2\n3\n");
     }
 
     @Test
-    void aForeignClientSeesThatAStreamWasCut() throws Exception {
-        try (var foreign = HttpClient.newHttpClient()) {
-            var request = get("/count?to=3&failing=fault", "application/x-ndjson");
-            assertThatThrownBy(() -> foreign.send(request, BodyHandlers.ofString()))
-                    .isInstanceOf(IOException.class);
-        }
+    void aForeignClientSeesThatAStreamWasCut() {
+        assertThatThrownBy(() -> fetch("/count?to=3&failing=fault", "application/x-ndjson"))
+                .isInstanceOf(IOException.class);
     }
 
     @Test
     void aBrowserGetsEvents() throws Exception {
-        try (var foreign = HttpClient.newHttpClient()) {
-            var good =
-                    foreign.send(get("/count?to=2", "text/event-stream"), BodyHandlers.ofString());
-            assertThat(good.headers().firstValue("Content-Type")).hasValue("text/event-stream");
-            assertThat(good.body()).isEqualTo("data: 1\n\ndata: 2\n\nevent: end\ndata: {}\n\n");
-            var bad =
-                    foreign.send(
-                            get("/count?to=1&failing=fault", "text/event-stream"),
-                            BodyHandlers.ofString());
-            assertThat(bad.body())
-                    .startsWith("data: 1\n\nevent: error\ndata: {\"type\":\"about:blank\"")
-                    .contains("\"code\":\"too.many\"")
-                    .endsWith("}\n\n");
-        }
+        var good = fetch("/count?to=2", "text/event-stream");
+        assertThat(good.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+        assertThat(good.body()).isEqualTo("data: 1\n\ndata: 2\n\nevent: end\ndata: {}\n\n");
+
+        var bad = fetch("/count?to=1&failing=fault", "text/event-stream");
+        assertThat(bad.body())
+                .startsWith("data: 1\n\nevent: error\ndata: {\"type\":\"about:blank\"")
+                .contains("\"code\":\"too.many\"")
+                .endsWith("}\n\n");
     }
 
     @Test
@@ -460,10 +453,6 @@ class StreamedCallsTest {
 
     @Test
     void aClientThatAcceptsNeitherFormatIsRefused() throws Exception {
-        try (var foreign = HttpClient.newHttpClient()) {
-            var answer =
-                    foreign.send(get("/count?to=2", "application/json"), BodyHandlers.discarding());
-            assertThat(answer.statusCode()).isEqualTo(406);
-        }
+        assertThat(fetch("/count?to=2", "application/json").statusCode()).isEqualTo(406);
     }
 }

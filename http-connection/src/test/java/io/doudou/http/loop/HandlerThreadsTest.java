@@ -38,6 +38,11 @@ class HandlerThreadsTest {
         return new HandlerThreads(mode, ticker, idle);
     }
 
+    /** Starts a handler whose end is the event {@code after}. */
+    private Thread start(Runnable handler) {
+        return threads.run(pace, loop, handler, () -> events.add("after"));
+    }
+
     @Test
     void aHandlerThatDoesNotWaitIsDoneAtOnceOnAVirtualThread() {
         threads.run(
@@ -65,16 +70,13 @@ class HandlerThreadsTest {
     void aHandlerWokenByALoopThatHoldsALockWaitsUntilTheLoopHasLetGo() throws Exception {
         var lock = new Object();
         var answer = new CountDownLatch(1);
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     await(answer);
                     synchronized (lock) {
                         events.add("locked by the handler");
                     }
-                },
-                () -> events.add("after"));
+                });
         synchronized (lock) {
             answer.countDown();
             events.add("locked by the loop");
@@ -85,15 +87,12 @@ class HandlerThreadsTest {
 
     @Test
     void aHandlerThatYieldsQueuesBehindTheOthers() throws Exception {
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     events.add("one");
                     Thread.yield();
                     events.add("two");
-                },
-                () -> events.add("after"));
+                });
         assertThat(events).containsExactly("one");
         loop.turn();
         assertThat(events).containsExactly("one", "two", "after");
@@ -102,14 +101,11 @@ class HandlerThreadsTest {
     @Test
     void aHandlerThatSleepsComesBackOnItsLoop() throws Exception {
         var carriedByLoop = new AtomicReference<Boolean>();
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     nap();
                     carriedByLoop.set(loop.isTurning);
-                },
-                () -> events.add("after"));
+                });
         loop.turn();
         assertThat(carriedByLoop.get()).isTrue();
         assertThat(events).containsExactly("after");
@@ -130,15 +126,12 @@ class HandlerThreadsTest {
                                     }
                                 });
         taken.await();
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     synchronized (monitor) {
                         events.add("in the monitor");
                     }
-                },
-                () -> events.add("after"));
+                });
         assertThat(events).isEmpty();
         release.countDown();
         owner.join();
@@ -149,9 +142,7 @@ class HandlerThreadsTest {
     @Test
     void threadsStartedByAHandlerDoNotRunOnItsLoop() throws Exception {
         var go = new CountDownLatch(1);
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     var child =
                             Thread.ofVirtual()
@@ -161,8 +152,7 @@ class HandlerThreadsTest {
                                                 events.add("child, turning " + loop.isTurning);
                                             });
                     join(child);
-                },
-                () -> events.add("after"));
+                });
         go.countDown();
         loop.turn();
         assertThat(events).containsExactly("child, turning false", "after");
@@ -170,14 +160,11 @@ class HandlerThreadsTest {
 
     @Test
     void theEndCallbackRunsAfterAHandlerFails() {
-        threads.run(
-                pace,
-                loop,
+        start(
                 () -> {
                     Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
                     throw new IllegalStateException("meant");
-                },
-                () -> events.add("after"));
+                });
         assertThat(events).containsExactly("after");
     }
 
@@ -185,17 +172,14 @@ class HandlerThreadsTest {
     void aWaitingHandlerCanBeInterrupted() throws Exception {
         var never = new CountDownLatch(1);
         var waiting =
-                threads.run(
-                        pace,
-                        loop,
+                start(
                         () -> {
                             try {
                                 never.await();
                             } catch (InterruptedException expected) {
                                 events.add("interrupted");
                             }
-                        },
-                        () -> events.add("after"));
+                        });
         waiting.interrupt();
         while (waiting.isAlive()) {
             loop.turn();
@@ -207,7 +191,7 @@ class HandlerThreadsTest {
     @Test
     void aHandlerWhoseLoopIsClosedStillFinishes() throws Exception {
         var answer = new CountDownLatch(1);
-        var waiting = threads.run(pace, loop, () -> await(answer), () -> events.add("after"));
+        var waiting = start(() -> await(answer));
         loop.close();
         Thread.ofPlatform().start(answer::countDown);
         assertThat(waiting.join(Duration.ofSeconds(10))).isTrue();
@@ -224,7 +208,7 @@ class HandlerThreadsTest {
 
     private boolean isCarriedByLoop() throws InterruptedException {
         var before = events.size();
-        threads.run(pace, loop, () -> {}, () -> events.add("after"));
+        start(() -> {});
         var atOnce = events.size() > before;
         while (events.size() == before) {
             loop.turn();
@@ -283,12 +267,7 @@ class HandlerThreadsTest {
         var release = new CountDownLatch(1);
         Thread.ofPlatform().start(() -> hold(lock, taken, release));
         taken.await();
-        var handler =
-                threads.run(
-                        pace,
-                        loop,
-                        () -> hold(lock, new CountDownLatch(0), new CountDownLatch(0)),
-                        () -> events.add("after"));
+        var handler = start(() -> hold(lock, new CountDownLatch(0), new CountDownLatch(0)));
         var time = Thread.ofPlatform().start(() -> forwardWhileAlive(handler));
 
         release.countDown();

@@ -50,6 +50,7 @@ class HttpBrokerTest {
     private final Registry registry = Registry.inMemory();
     private final HttpClient client = HttpClient.newHttpClient();
     private final LinkedBlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private BrokerEnd here;
     private BrokerEnd there;
 
@@ -227,17 +228,8 @@ class HttpBrokerTest {
 
     @Test
     void aSubscriberThatIsBusyIsAskedAgain() throws Exception {
-        var busy = "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n";
-        var done = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
-        var requests = new LinkedBlockingQueue<String>();
         try (var node =
-                new RawNode(
-                        line -> {
-                            for (var answer : List.of(busy, busy, done)) {
-                                requests.add(line.request().requestLine());
-                                line.say(answer);
-                            }
-                        })) {
+                responding("503 Service Unavailable", "503 Service Unavailable", "200 OK")) {
             announce("slow", "ff.http.broadcast", node.address());
             here.publish("orders", MESSAGE);
             assertThat(requests).hasSize(3);
@@ -249,24 +241,26 @@ class HttpBrokerTest {
     @ValueSource(ints = {401, 413, 502, 503})
     void aSubscriberThatKeepsRefusingIsNotDeadAndHasNotTakenTheMessage(int refusal)
             throws Exception {
-        var requests = new LinkedBlockingQueue<String>();
-        try (var node =
-                new RawNode(
-                        line -> {
-                            for (var status : List.of(refusal, refusal, refusal, 200)) {
-                                requests.add(line.request().requestLine());
-                                line.say("HTTP/1.1 " + status + " X\r\nContent-Length: 0\r\n\r\n");
-                            }
-                        })) {
+        try (var node = responding(refusal + " X", refusal + " X", refusal + " X", "200 X")) {
             announce("refusing", "ff.http.broadcast", node.address());
             here.publish("orders", MESSAGE);
             assertThat(requests).hasSize(4);
         }
     }
 
+    /** A subscriber that responds with these statuses in turn, and records the requests. */
+    private RawNode responding(String... statuses) throws IOException {
+        return new RawNode(
+                line -> {
+                    for (var status : statuses) {
+                        requests.add(line.request().requestLine());
+                        line.say("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
+                    }
+                });
+    }
+
     @Test
     void aSubscriberThatBreaksOffBeforeItAcknowledgesIsAskedAgain() throws Exception {
-        var requests = new LinkedBlockingQueue<String>();
         var done = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
         try (var node =
                 new RawNode(

@@ -108,33 +108,28 @@ class ResponseReaderTest {
                 .isEqualTo(7);
     }
 
-    private static NodeResponse encoded(Digits digits, String message) {
+    /** Reads a response with this message. */
+    private static double number(Digits digits, String message) {
         var bytes = message.getBytes(StandardCharsets.US_ASCII);
         var encoding = new Call.Encoding(digits.encoding().codec(), digits.encoding().shape());
-        return answer(200, "application/protobuf", "")
-                .with(new NodeResponse.Whole(bytes, encoding));
+        var content = new NodeResponse.Whole(bytes, encoding);
+        var response = answer(200, "application/protobuf", "").with(content);
+        return ResponseReader.value(response, "Get", Digits.NUMBER);
     }
 
     @Test
     void aResponseInAnotherEncodingIsReadAsItIs() {
         var digits = new Digits();
-        assertThat(ResponseReader.value(encoded(digits, "#2.5"), "Get", Digits.NUMBER))
-                .isEqualTo(2.5);
+        assertThat(number(digits, "#2.5")).isEqualTo(2.5);
         assertThat(digits.detours()).isEmpty();
     }
 
     @Test
     void aMessageThatMakesNoSenseOrDoesNotFitIsMalformed() {
-        assertThatThrownBy(
-                        () ->
-                                ResponseReader.value(
-                                        encoded(new Digits(), "7"), "Get", Digits.NUMBER))
+        assertThatThrownBy(() -> number(new Digits(), "7"))
                 .isInstanceOf(Malformed.class)
                 .hasMessage("Get of usersvc at test: the message is no number");
-        assertThatThrownBy(
-                        () ->
-                                ResponseReader.value(
-                                        encoded(new Digits(), "#true"), "Get", Digits.NUMBER))
+        assertThatThrownBy(() -> number(new Digits(), "#true"))
                 .isInstanceOf(Malformed.class)
                 .hasMessageStartingWith(
                         "Get of usersvc at test: the response does not fit: answer ");
