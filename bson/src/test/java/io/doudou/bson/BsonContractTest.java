@@ -2,9 +2,8 @@ package io.doudou.bson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.codec.Cardinality;
 import io.doudou.codec.Codec;
-import io.doudou.codec.FieldKind;
+import io.doudou.codec.MessageShape;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.testkit.CodecContract;
 
@@ -71,23 +70,14 @@ class BsonContractTest extends CodecContract {
 
     @Test
     void aMessageIsADocumentWithTheMembersOfItsJson() {
-        var message = codec().fromJson(shapes().procedure("Hello").orElseThrow().request(), json());
+        var message = codec().fromJson(request("ONE STRING name"), json());
 
         assertThat(new RawBsonDocument(message).toJson()).isEqualTo("{\"name\": \"John\"}");
     }
 
     @Test
     void numbersInQuotationMarksAreWrittenLikeOthers() {
-        var shape =
-                ServiceShapes.of("shop")
-                        .record("Order")
-                        .field("id", Cardinality.ONE, FieldKind.INT64)
-                        .field("price", Cardinality.ONE, FieldKind.DECIMAL)
-                        .procedure("Buy", "Order", "Order")
-                        .build()
-                        .procedure("Buy")
-                        .orElseThrow()
-                        .request();
+        var shape = request("ONE INT64 id", "ONE DECIMAL price");
         var quoted = "{\"id\":\"9007199254740993\",\"price\":\"1.50\"}";
         var plain = "{\"id\":9007199254740993,\"price\":1.50}";
 
@@ -106,7 +96,7 @@ class BsonContractTest extends CodecContract {
                             out.writeEndDocument();
                         });
 
-        var shape = shapes().procedure("Hello").orElseThrow().request();
+        var shape = request("ONE STRING name");
         assertThat(codec().toJson(shape, bytes)).isEqualTo(json());
     }
 
@@ -114,11 +104,9 @@ class BsonContractTest extends CodecContract {
         return "{\"name\":\"John\"}".getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static ServiceShapes shapes() {
-        return ServiceShapes.of("greeter")
-                .record("Request")
-                .field("name", Cardinality.ONE, FieldKind.STRING)
-                .procedure("Hello", "Request", "Request")
-                .build();
+    private static MessageShape request(String... fields) {
+        var shapes = ServiceShapes.of("shop").record("Request", fields);
+        shapes.procedure("Call", "Request", "Request");
+        return shapes.build().procedure("Call").orElseThrow().request();
     }
 }

@@ -135,16 +135,13 @@ class BsonRpcTest {
     @Test
     void aClientCallsInAnEnvelopeAndReadsTheResponseInOne() throws Exception {
         var received = new ArrayList<BsonDocument>();
+        var greeting = new BsonDocument("Greeting", text("Hi")).append("Tone", new BsonInt32(1));
+        var response = joined(CALL.clone().append("Error", text("")), greeting);
         var node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
         node.createContext(
                 "/",
                 exchange -> {
                     received.addAll(documents(exchange.getRequestBody().readAllBytes()));
-                    var response =
-                            joined(
-                                    CALL.clone().append("Error", text("")),
-                                    new BsonDocument("Greeting", text("Hi"))
-                                            .append("Tone", new BsonInt32(1)));
                     exchange.sendResponseHeaders(200, response.length);
                     exchange.getResponseBody().write(response);
                     exchange.close();

@@ -21,16 +21,8 @@ class TermsTest {
                         .timeLimit(second)
                         .waiting(7)
                         .drain(second);
-        assertThat(terms)
-                .isEqualTo(
-                        new Terms(
-                                Terms.queue("billing").queue(),
-                                3,
-                                second,
-                                second,
-                                second,
-                                7,
-                                second));
+        var queue = Terms.queue("billing").queue();
+        assertThat(terms).isEqualTo(new Terms(queue, 3, second, second, second, 7, second));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.doudou.fault.Problems;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -75,8 +76,8 @@ class JsonFuzzTest {
             switch (random.nextInt(4)) {
                 case 0 -> bytes[at] = (byte) random.nextInt();
                 case 1 -> bytes[at] = (byte) "{}[]\",:\\0-e.tfn u".charAt(random.nextInt(17));
-                case 2 -> bytes = cut(bytes, at, at + random.nextInt(bytes.length - at));
-                default -> bytes = doubled(bytes, at, at + random.nextInt(bytes.length - at));
+                case 2 -> bytes = spliced(bytes, at, at + random.nextInt(bytes.length - at));
+                default -> bytes = spliced(bytes, at + random.nextInt(bytes.length - at), at);
             }
             if (bytes.length == 0) {
                 return bytes;
@@ -85,18 +86,11 @@ class JsonFuzzTest {
         return bytes;
     }
 
-    private static byte[] cut(byte[] bytes, int from, int to) {
-        var rest = new byte[bytes.length - (to - from)];
-        System.arraycopy(bytes, 0, rest, 0, from);
-        System.arraycopy(bytes, to, rest, from, bytes.length - to);
-        return rest;
-    }
-
-    private static byte[] doubled(byte[] bytes, int from, int to) {
-        var more = new byte[bytes.length + (to - from)];
-        System.arraycopy(bytes, 0, more, 0, to);
-        System.arraycopy(bytes, from, more, to, bytes.length - from);
-        return more;
+    /** The bytes up to {@code end}, then those from {@code start}: cuts or doubles a part. */
+    private static byte[] spliced(byte[] bytes, int end, int start) {
+        var result = Arrays.copyOf(bytes, end + bytes.length - start);
+        System.arraycopy(bytes, start, result, end, bytes.length - start);
+        return result;
     }
 
     private Order order(int depth) {

@@ -8,20 +8,14 @@ import org.junit.jupiter.api.Test;
 class RecordShapeTest {
 
     private static String described(ServiceShapes.Builder shapes) {
-        return shapes.build().messages().stream()
-                .map(
-                        message ->
-                                message.name()
-                                        + message.fields().stream()
-                                                .map(
-                                                        field ->
-                                                                field.name()
-                                                                        + field.cardinality()
-                                                                        + field.kind()
-                                                                        + field.number())
-                                                .toList())
-                .toList()
-                .toString();
+        var text = new StringBuilder();
+        for (var message : shapes.build().messages()) {
+            text.append(message.name()).append(":\n");
+            for (var field : message.fields()) {
+                text.append(field + " " + field.cardinality() + " " + field.kind() + "\n");
+            }
+        }
+        return text.toString();
     }
 
     @Test

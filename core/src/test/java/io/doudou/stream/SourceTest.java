@@ -43,16 +43,21 @@ class SourceTest {
         }
     }
 
+    /** An endless source of the numbers that {@code made} counts. */
+    private static Source<Integer> counting(AtomicInteger made, Runnable afterEach) {
+        return Source.from(
+                sink -> {
+                    while (true) {
+                        sink.put(made.incrementAndGet());
+                        afterEach.run();
+                    }
+                });
+    }
+
     @Test
     void noValueIsProducedBeforeItIsRequested() {
         var made = new AtomicInteger();
-        var source =
-                Source.<Integer>from(
-                        sink -> {
-                            while (true) {
-                                sink.put(made.incrementAndGet());
-                            }
-                        });
+        var source = counting(made, () -> {});
         assertThat(made).hasValue(0);
         assertThat(source.next()).isEqualTo(1);
         assertThat(source.next()).isEqualTo(2);
@@ -65,16 +70,7 @@ class SourceTest {
     void valuesArePrefetchedForAReaderThatForwardsThem() throws InterruptedException {
         var made = new AtomicInteger();
         var isAhead = new CountDownLatch(4);
-        var source =
-                Source.<Integer>from(
-                                sink -> {
-                                    while (true) {
-                                        sink.put(made.incrementAndGet());
-                                        isAhead.countDown();
-                                    }
-                                })
-                        .map(each -> -each)
-                        .ahead(4);
+        var source = counting(made, isAhead::countDown).map(each -> -each).ahead(4);
         assertThat(source.next()).isEqualTo(-1);
         isAhead.await();
         for (int i = 2; i < 1000; i++) {

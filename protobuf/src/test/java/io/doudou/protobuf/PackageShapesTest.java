@@ -13,9 +13,9 @@ class PackageShapesTest {
 
     private final PackageShapes shapes = new PackageShapes();
 
-    private static ServiceShapes.Builder orders() {
+    private static ServiceShapes.Builder shop(String secondRole) {
         return ServiceShapes.of("shop")
-                .constants("Role", "CLERK", "CHIEF")
+                .constants("Role", "CLERK", secondRole)
                 .record("Person")
                 .field("name", Cardinality.ONE, FieldKind.STRING)
                 .field("role", Cardinality.ONE, "Role")
@@ -25,8 +25,8 @@ class PackageShapesTest {
 
     @Test
     void identicalTypesAppearOnce() {
-        var one = orders().build();
-        var other = orders().build();
+        var one = shop("CHIEF").build();
+        var other = shop("CHIEF").build();
         shapes.add("Orders", one);
         shapes.add("Users", other);
         assertThat(shapes.messages()).containsOnlyKeys("Person", "GetRequest");
@@ -36,15 +36,9 @@ class PackageShapesTest {
 
     @Test
     void aClashingTypeIsPrefixedWithItsServiceName() {
-        shapes.add("Orders", orders().build());
+        shapes.add("Orders", shop("CHIEF").build());
         var other =
-                ServiceShapes.of("shop")
-                        .constants("Role", "CLERK", "CLEANER")
-                        .record("Person")
-                        .field("name", Cardinality.ONE, FieldKind.STRING)
-                        .field("role", Cardinality.ONE, "Role")
-                        .field("friends", Cardinality.MANY, "Person")
-                        .record("GetRequest")
+                shop("CLEANER")
                         .at(2)
                         .field("id", Cardinality.ONE, FieldKind.INT32)
                         .record("Role2")

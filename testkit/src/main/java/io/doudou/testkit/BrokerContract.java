@@ -4,6 +4,7 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.doudou.broker.Broker;
@@ -331,10 +332,7 @@ public abstract class BrokerContract {
     @Test
     void aReceiverMayPublish() throws Exception {
         var bills = subscribe("bills", Terms.alone());
-        subscribe(
-                "orders",
-                Terms.alone(),
-                delivery -> publisher.publish("bills", delivery.message()));
+        subscribe("orders", Terms.alone(), each -> publisher.publish("bills", each.message()));
         publish(50);
         assertThat(bills.texts(50)).isEqualTo(numbers(50));
     }
@@ -395,18 +393,16 @@ public abstract class BrokerContract {
     void closingASubscriptionInterruptsAReceiverThatTakesTooLong() throws Exception {
         var begun = new CountDownLatch(1);
         var ended = new CompletableFuture<Boolean>();
-        var subscription =
-                subscribe(
-                        "orders",
-                        Terms.alone().drain(SHORT),
-                        delivery -> {
-                            begun.countDown();
-                            try {
-                                new CountDownLatch(1).await();
-                            } finally {
-                                ended.complete(true);
-                            }
-                        });
+        Receiver hanging =
+                delivery -> {
+                    begun.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } finally {
+                        ended.complete(true);
+                    }
+                };
+        var subscription = subscribe("orders", Terms.alone().drain(SHORT), hanging);
         var publishing = Thread.ofVirtual().start(this::publishAnyhow);
         begun.await();
         subscription.close();
@@ -469,7 +465,8 @@ public abstract class BrokerContract {
         assertThatThrownBy(
                         () -> {
                             for (int i = 0; i < 100; i++) {
-                                within(SHORT, Message.of("" + i));
+                                Messaging.publishWithin(
+                                        SHORT, publisher, "orders", Message.of("" + i));
                                 taken.add("" + i);
                             }
                         })
@@ -488,15 +485,8 @@ public abstract class BrokerContract {
         subscribe("orders", Terms.alone().waiting(1), delivery -> may.await());
         var failure = new CompletableFuture<Throwable>();
         var waiting =
-                Thread.ofVirtual()
-                        .start(
-                                () -> {
-                                    try {
-                                        publish(100);
-                                    } catch (ServiceException stopped) {
-                                        failure.complete(stopped);
-                                    }
-                                });
+                Thread.startVirtualThread(
+                        () -> failure.complete(catchThrowable(() -> publish(100))));
         waiting.interrupt();
         assertThat(failure.get()).isInstanceOf(ServiceException.class);
         may.countDown();
@@ -572,10 +562,6 @@ public abstract class BrokerContract {
     private boolean sent(Message message) {
         publisher.publish("orders", message);
         return true;
-    }
-
-    private void within(Duration limit, Message message) {
-        CallScope.NONE.within(limit, Ticker.system()).call(() -> sent(message));
     }
 
     private static void refuse(Delivery delivery, String text) {

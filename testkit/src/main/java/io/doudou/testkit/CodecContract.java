@@ -162,17 +162,14 @@ public abstract class CodecContract {
 
     @Test
     final void unknownMembersAreIgnored() {
-        assertThat(
-                        thereAndBack(
-                                request("Node"),
-                                "{\"more\":{\"a\":[1]},\"name\":\"x\",\"children\":[]}"))
+        var more = "{\"more\":{\"a\":[1]},\"name\":\"x\",\"children\":[]}";
+        assertThat(thereAndBack(request("Node"), more))
                 .isEqualTo("{\"name\":\"x\",\"children\":[]}");
         var unknown = "\"note\":\"abc\",\"photo\":\"AAEC\",\"all\":" + ALL;
         var members = "{" + unknown + ",\"name\":\"x\",\"children\":[]}";
         var newer = codec().fromJson(request("NewerNode"), bytes(members));
         var problems = new Problems();
-        assertThat(codec().read(request("Node"), newer, "node", Node.CODEC, problems))
-                .isEqualTo(new Node("x", List.of()));
+        assertThat(readNode(newer, problems)).isEqualTo(new Node("x", List.of()));
         assertThat(problems.list()).isEmpty();
         // A message of an unrelated type may be refused.
         var message = codec().fromJson(request("All"), bytes(ALL));
@@ -264,24 +261,21 @@ public abstract class CodecContract {
         try {
             var json = codec().toJson(request("Node"), message);
             var wanted = JsonReader.read(json, "node", Node.CODEC, problemsOfJson);
-            var value = codec().read(request("Node"), message, "node", Node.CODEC, problems);
+            var value = readNode(message, problems);
             assertThat(problems.list()).as(REPLAY).isEqualTo(problemsOfJson.list());
             if (problems.count() == 0) {
                 assertThat(value).as(REPLAY).isEqualTo(wanted);
             }
         } catch (Malformed refused) {
-            assertThatThrownBy(
-                            () ->
-                                    codec().read(
-                                                    request("Node"),
-                                                    message,
-                                                    "node",
-                                                    Node.CODEC,
-                                                    new Problems()))
+            assertThatThrownBy(() -> readNode(message, new Problems()))
                     .as(REPLAY)
                     .isInstanceOf(Malformed.class)
                     .hasMessage(refused.getMessage());
         }
+    }
+
+    private Node readNode(byte[] message, Problems problems) {
+        return codec().read(request("Node"), message, "node", Node.CODEC, problems);
     }
 
     @Test
@@ -296,30 +290,24 @@ public abstract class CodecContract {
     final void aCorruptedMessageIsReadOrRefused() {
         var random = new Random(SEED);
         var message = codec().fromJson(request("All"), bytes(ALL));
-        assertThatCode(
-                        () -> {
-                            for (int i = 0; i < ROUNDS; i++) {
-                                json(request("All"), spoiled(message, random));
-                            }
-                        })
-                .as(REPLAY)
-                .doesNotThrowAnyException();
+        for (int i = 0; i < ROUNDS; i++) {
+            assertReadOrRefused(request("All"), spoiled(message, random));
+        }
     }
 
     @Test
     final void anyBytesAreReadOrRefused() {
         var random = new Random(SEED);
-        assertThatCode(
-                        () -> {
-                            for (int i = 0; i < ROUNDS; i++) {
-                                var bytes = new byte[random.nextInt(64)];
-                                random.nextBytes(bytes);
-                                json(request("All"), bytes);
-                                json(request("Shape"), bytes);
-                            }
-                        })
-                .as(REPLAY)
-                .doesNotThrowAnyException();
+        for (int i = 0; i < ROUNDS; i++) {
+            var bytes = new byte[random.nextInt(64)];
+            random.nextBytes(bytes);
+            assertReadOrRefused(request("All"), bytes);
+            assertReadOrRefused(request("Shape"), bytes);
+        }
+    }
+
+    private void assertReadOrRefused(MessageShape shape, byte[] message) {
+        assertThatCode(() -> json(shape, message)).as(REPLAY).doesNotThrowAnyException();
     }
 
     private static byte[] spoiled(byte[] message, Random random) {

@@ -2,6 +2,7 @@ package io.doudou.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.doudou.broker.Message;
 import io.doudou.call.CallScope;
@@ -95,6 +96,10 @@ public abstract class ConversationContract {
         }
     }
 
+    private Transport.Arrivals listen(Part part) {
+        return transport.listen("", Talker.of(part));
+    }
+
     private Conversation open(Transport.Arrivals arrivals) {
         return transport.open(arrivals.address(), OPENING, LONG);
     }
@@ -137,7 +142,7 @@ public abstract class ConversationContract {
                         caller.send(Message.of("" + i));
                     }
                 };
-        try (var arrivals = transport.listen("", Talker.of(count))) {
+        try (var arrivals = listen(count)) {
             for (var to : List.of(3, 0)) {
                 try (var talk = open(arrivals)) {
                     talk.send(Message.of("" + to));
@@ -155,7 +160,7 @@ public abstract class ConversationContract {
                     var all = rest(caller).stream().mapToInt(Integer::parseInt).sum();
                     caller.send(Message.of("" + all));
                 };
-        try (var arrivals = transport.listen("", Talker.of(sum))) {
+        try (var arrivals = listen(sum)) {
             for (var count : List.of(1000, 0)) {
                 try (var talk = open(arrivals)) {
                     for (int i = 1; i <= count; i++) {
@@ -178,7 +183,7 @@ public abstract class ConversationContract {
                 };
         var large = new byte[Message.BODY_BYTES_MAX];
         large[large.length - 1] = 7;
-        try (var arrivals = transport.listen("", Talker.of(back));
+        try (var arrivals = listen(back);
                 var talk = open(arrivals)) {
             talk.send(Message.of(Map.of("Name", "ü, \"x\""), new byte[] {0, 127, -128}));
             talk.send(Message.of(""));
@@ -195,7 +200,7 @@ public abstract class ConversationContract {
 
     @Test
     void messagesStayInOrderWhateverTheirSize() throws Exception {
-        try (var arrivals = transport.listen("", Talker.of(ConversationContract::echo));
+        try (var arrivals = listen(ConversationContract::echo);
                 var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var talk = open(arrivals)) {
             var padding = "x".repeat(10_000);
@@ -225,7 +230,7 @@ public abstract class ConversationContract {
                         // Sends until the window is full.
                     }
                 };
-        try (var arrivals = transport.listen("", Talker.of(maker));
+        try (var arrivals = listen(maker);
                 var talk = open(arrivals)) {
             var deadline = CallScope.NONE.within(SHORT, Ticker.system());
             for (int i = 1; i <= 3 * Talk.WINDOW_MESSAGES; i++) {
@@ -236,7 +241,7 @@ public abstract class ConversationContract {
             assertThatThrownBy(() -> deadline.call(() -> fill(talk, new byte[10])))
                     .isInstanceOf(Cancelled.class);
         }
-        try (var arrivals = transport.listen("", Talker.of(ConversationContract::await));
+        try (var arrivals = listen(ConversationContract::await);
                 var talk = open(arrivals)) {
             var deadline = CallScope.NONE.within(SHORT, Ticker.system());
             var large = new byte[Talk.WINDOW_BYTES];
@@ -270,7 +275,7 @@ public abstract class ConversationContract {
                         left.countDown();
                     }
                 };
-        try (var arrivals = transport.listen("", Talker.of(waiting))) {
+        try (var arrivals = listen(waiting)) {
             var talk = open(arrivals);
             began.await();
             talk.close();
@@ -288,7 +293,7 @@ public abstract class ConversationContract {
                     caller.send(Message.of("1"));
                     caller.close();
                 };
-        try (var arrivals = transport.listen("", Talker.of(leaving));
+        try (var arrivals = listen(leaving);
                 var talk = open(arrivals)) {
             assertThat(next(talk).text()).isEqualTo("1");
             assertThatThrownBy(talk::receive)
@@ -305,7 +310,7 @@ public abstract class ConversationContract {
                     caller.send(Message.of("1"));
                     throw new IllegalStateException("out of paper");
                 };
-        try (var arrivals = transport.listen("", Talker.of(broken));
+        try (var arrivals = listen(broken);
                 var talk = open(arrivals)) {
             assertThat(next(talk).text()).isEqualTo("1");
             assertThatThrownBy(talk::receive)
@@ -322,7 +327,7 @@ public abstract class ConversationContract {
                     var next = next(caller);
                     caller.send(Message.of("only " + next.text()));
                 };
-        try (var arrivals = transport.listen("", Talker.of(first));
+        try (var arrivals = listen(first);
                 var talk = open(arrivals)) {
             var sent = 0;
             while (talk.send(Message.of("" + sent))) {
@@ -346,7 +351,7 @@ public abstract class ConversationContract {
 
     @Test
     void aStreamToAnAddressWithoutAListenerIsUnreachable() {
-        var gone = transport.listen("", Talker.of(ConversationContract::echo));
+        var gone = listen(ConversationContract::echo);
         gone.close();
         assertThatThrownBy(() -> open(gone))
                 .isInstanceOf(Unreachable.class)
@@ -356,18 +361,10 @@ public abstract class ConversationContract {
     @Test
     void aThreadThatIsInterruptedWaitsNoLonger() throws Exception {
         var failure = new AtomicReference<Throwable>();
-        try (var arrivals = transport.listen("", Talker.of(ConversationContract::await));
+        try (var arrivals = listen(ConversationContract::await);
                 var talk = open(arrivals)) {
             var reader =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            talk.receive();
-                                        } catch (RuntimeException thrown) {
-                                            failure.set(thrown);
-                                        }
-                                    });
+                    Thread.startVirtualThread(() -> failure.set(catchThrowable(talk::receive)));
             reader.interrupt();
             reader.join();
             assertThat(failure.get()).isInstanceOf(Cancelled.class);
@@ -377,7 +374,7 @@ public abstract class ConversationContract {
     @Test
     void aThousandStreamsRunAtATimeAndOneMoreIsRefused() {
         var talks = new ArrayList<Conversation>();
-        try (var arrivals = transport.listen("", Talker.of(ConversationContract::echo))) {
+        try (var arrivals = listen(ConversationContract::echo)) {
             for (int i = 0; i < 1000; i++) {
                 talks.add(open(arrivals));
             }
@@ -402,7 +399,7 @@ public abstract class ConversationContract {
                     drop(caller);
                     caller.send(Message.of("all"));
                 };
-        try (var arrivals = transport.listen("", Talker.of(slow));
+        try (var arrivals = listen(slow);
                 var talk = open(arrivals)) {
             told.take();
             assertThat(arrivals.drain(SHORT)).isFalse();
@@ -416,7 +413,7 @@ public abstract class ConversationContract {
 
     @Test
     void closingTheListenerEndsItsStreams() {
-        var arrivals = transport.listen("", Talker.of(ConversationContract::await));
+        var arrivals = listen(ConversationContract::await);
         try (var talk = open(arrivals)) {
             arrivals.close();
             assertThatThrownBy(talk::receive).isInstanceOf(Unknown.class);

@@ -4,7 +4,9 @@ import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.doudou.registry.Endpoint;
@@ -318,15 +320,7 @@ public abstract class RegistryContract {
             seen(watch, 0);
             var failure = new CompletableFuture<Throwable>();
             var reader =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            watch.next();
-                                        } catch (InterruptedException stopped) {
-                                            failure.complete(stopped);
-                                        }
-                                    });
+                    Thread.startVirtualThread(() -> failure.complete(catchThrowable(watch::next)));
             reader.interrupt();
             assertThat(failure.get()).isInstanceOf(InterruptedException.class);
         }
@@ -350,15 +344,11 @@ public abstract class RegistryContract {
         registry.close();
         registry.close();
         var service = users(node("b"));
-        assertThatThrownBy(() -> registry.register(service))
-                .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> registry.deregister(service))
-                .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> registry.lookup("usersvc"))
-                .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> registry.list()).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> registry.watch("usersvc"))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatIllegalStateException().isThrownBy(() -> registry.register(service));
+        assertThatIllegalStateException().isThrownBy(() -> registry.deregister(service));
+        assertThatIllegalStateException().isThrownBy(() -> registry.lookup("usersvc"));
+        assertThatIllegalStateException().isThrownBy(() -> registry.list());
+        assertThatIllegalStateException().isThrownBy(() -> registry.watch("usersvc"));
     }
 
     @Test

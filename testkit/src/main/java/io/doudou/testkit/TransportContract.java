@@ -2,11 +2,13 @@ package io.doudou.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.doudou.broker.Message;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.transport.Transport;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,13 +41,12 @@ public abstract class TransportContract extends ConversationContract {
     @Test
     void aCallDeliversItsRequestAndReturnsTheResponse() {
         var heard = new AtomicReference<Message>();
-        try (var echo =
-                transport.listen(
-                        "",
-                        request -> {
-                            heard.set(request);
-                            return Message.of(Map.of("Answered", "yes"), new byte[] {1, 0, -1});
-                        })) {
+        Transport.Answerer recording =
+                request -> {
+                    heard.set(request);
+                    return Message.of(Map.of("Answered", "yes"), new byte[] {1, 0, -1});
+                };
+        try (var echo = transport.listen("", recording)) {
             var request = Message.of(Map.of("Name", "ü, \"x\""), new byte[] {0, 127, -128});
             var answer = transport.call(echo.address(), request, LONG);
             assertThat(heard.get().header("name")).hasValue("ü, \"x\"");
@@ -59,7 +59,7 @@ public abstract class TransportContract extends ConversationContract {
     @Test
     void emptyAndLargeMessagesArrive() {
         try (var echo = transport.listen("", request -> request)) {
-            assertThat(transport.call(echo.address(), Message.of(""), LONG).body()).isEmpty();
+            assertThat(call(echo).body()).isEmpty();
             var large = new byte[Message.BODY_BYTES_MAX];
             large[large.length - 1] = 7;
             var answer = transport.call(echo.address(), Message.of(large), LONG);
@@ -72,8 +72,8 @@ public abstract class TransportContract extends ConversationContract {
         try (var one = transport.listen("", request -> Message.of("1"));
                 var two = transport.listen("", request -> Message.of("2"))) {
             assertThat(one.address()).isNotEqualTo(two.address());
-            assertThat(transport.call(one.address(), Message.of(""), LONG).text()).isEqualTo("1");
-            assertThat(transport.call(two.address(), Message.of(""), LONG).text()).isEqualTo("2");
+            assertThat(call(one).text()).isEqualTo("1");
+            assertThat(call(two).text()).isEqualTo("2");
             assertThatThrownBy(() -> transport.listen(one.address(), request -> request))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(one.address());
@@ -81,16 +81,15 @@ public abstract class TransportContract extends ConversationContract {
     }
 
     @Test
-    void callsDoNotWaitForEachOther() throws InterruptedException {
+    void callsDoNotWaitForEachOther() throws Exception {
         var together = new CountDownLatch(20);
-        try (var meeting =
-                        transport.listen(
-                                "",
-                                request -> {
-                                    together.countDown();
-                                    together.await();
-                                    return request;
-                                });
+        Transport.Answerer waiting =
+                request -> {
+                    together.countDown();
+                    together.await();
+                    return request;
+                };
+        try (var meeting = transport.listen("", waiting);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var answers = new ArrayList<Future<Message>>();
             for (int i = 0; i < 20; i++) {
@@ -98,16 +97,8 @@ public abstract class TransportContract extends ConversationContract {
                 answers.add(threads.submit(() -> transport.call(meeting.address(), request, LONG)));
             }
             for (int i = 0; i < 20; i++) {
-                assertThat(text(answers.get(i))).isEqualTo("call " + i);
+                assertThat(answers.get(i).get().text()).isEqualTo("call " + i);
             }
-        }
-    }
-
-    private static String text(Future<Message> answer) {
-        try {
-            return answer.get().text();
-        } catch (InterruptedException | ExecutionException failure) {
-            throw new AssertionError(failure);
         }
     }
 
@@ -128,28 +119,19 @@ public abstract class TransportContract extends ConversationContract {
             address = first.address();
         }
         try (var second = transport.listen(address, request -> Message.of("second"))) {
-            assertThat(transport.call(second.address(), Message.of(""), LONG).text())
-                    .isEqualTo("second");
+            assertThat(call(second).text()).isEqualTo("second");
         }
     }
 
     @Test
     void aHandlerThatFailsOrTimesOutLeavesTheResultUnknown() {
-        try (var broken =
-                        transport.listen(
-                                "",
-                                request -> {
-                                    throw new IllegalStateException("broken");
-                                });
-                var slow =
-                        transport.listen(
-                                "",
-                                request -> {
-                                    new CountDownLatch(1).await();
-                                    return request;
-                                })) {
-            assertThatThrownBy(() -> transport.call(broken.address(), Message.of(""), LONG))
-                    .isInstanceOf(Unknown.class);
+        Transport.Answerer failing =
+                request -> {
+                    throw new IllegalStateException("broken");
+                };
+        try (var broken = transport.listen("", failing);
+                var slow = listenSlowly(new CountDownLatch(1), new CountDownLatch(1))) {
+            assertThatThrownBy(() -> call(broken)).isInstanceOf(Unknown.class);
             assertThatThrownBy(() -> transport.call(slow.address(), Message.of(""), SHORT))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining(slow.address());
@@ -160,24 +142,9 @@ public abstract class TransportContract extends ConversationContract {
     void aCallerThatIsInterruptedWaitsNoLonger() throws InterruptedException {
         var began = new CountDownLatch(1);
         var failure = new AtomicReference<Throwable>();
-        try (var slow =
-                transport.listen(
-                        "",
-                        request -> {
-                            began.countDown();
-                            new CountDownLatch(1).await();
-                            return request;
-                        })) {
+        try (var slow = listenSlowly(began, new CountDownLatch(1))) {
             var caller =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            transport.call(slow.address(), Message.of(""), LONG);
-                                        } catch (RuntimeException thrown) {
-                                            failure.set(thrown);
-                                        }
-                                    });
+                    Thread.startVirtualThread(() -> failure.set(catchThrowable(() -> call(slow))));
             began.await();
             caller.interrupt();
             caller.join();
@@ -189,23 +156,15 @@ public abstract class TransportContract extends ConversationContract {
     void drainingLosesNoAcceptedCall() throws Exception {
         var began = new CountDownLatch(1);
         var mayEnd = new CountDownLatch(1);
-        try (var slow =
-                        transport.listen(
-                                "",
-                                request -> {
-                                    began.countDown();
-                                    mayEnd.await();
-                                    return Message.of("done");
-                                });
+        try (var slow = listenSlowly(began, mayEnd);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var call = threads.submit(() -> transport.call(slow.address(), Message.of(""), LONG));
+            var call = threads.submit(() -> call(slow));
             began.await();
             assertThat(slow.drain(SHORT)).isFalse();
-            assertThatThrownBy(() -> transport.call(slow.address(), Message.of(""), LONG))
-                    .isInstanceOf(Unreachable.class);
+            assertThatThrownBy(() -> call(slow)).isInstanceOf(Unreachable.class);
             mayEnd.countDown();
             assertThat(slow.drain(LONG)).isTrue();
-            assertThat(text(call)).isEqualTo("done");
+            assertThat(call.get().text()).isEqualTo("done");
         }
     }
 
@@ -237,10 +196,24 @@ public abstract class TransportContract extends ConversationContract {
         var echo = transport.listen("", request -> request);
         transport.close();
         transport.close();
-        assertThatThrownBy(() -> transport.call(echo.address(), Message.of(""), LONG))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> call(echo)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> transport.listen("", request -> request))
                 .isInstanceOf(IllegalStateException.class);
         echo.close();
+    }
+
+    /** Listens with a handler that reports its start, and responds "done" once it may end. */
+    private Transport.Arrivals listenSlowly(CountDownLatch began, CountDownLatch mayEnd) {
+        return transport.listen(
+                "",
+                request -> {
+                    began.countDown();
+                    mayEnd.await();
+                    return Message.of("done");
+                });
+    }
+
+    private Message call(Transport.Arrivals listener) {
+        return transport.call(listener.address(), Message.of(""), LONG);
     }
 }

@@ -3,6 +3,7 @@ package io.doudou.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
+import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
@@ -47,26 +48,20 @@ class EncodedEventsTest {
     @MethodSource("codecs")
     void anEventTravelsInItsEncoding(Codec codec) throws Exception {
         var heard = new LinkedBlockingQueue<String>();
-        var types = new LinkedBlockingQueue<String>();
+        var deliveries = new LinkedBlockingQueue<Delivery>();
         var listeners =
                 Listeners.none()
                         .json("texts", TEXT, () -> SHAPES, heard::add)
-                        .on(
-                                "texts",
-                                each ->
-                                        types.add(
-                                                each.message()
-                                                        .header(Message.CONTENT_TYPE)
-                                                        .orElse("")));
+                        .on("texts", deliveries::add);
         try (var broker = Broker.inMemory(Ticker.system(), new Random(1))) {
-            listeners
-                    .list()
-                    .forEach(
-                            each -> broker.subscribe(each.topic(), each.receiver(), Terms.alone()));
+            for (var each : listeners.list()) {
+                broker.subscribe(each.topic(), each.receiver(), Terms.alone());
+            }
             var shape = SHAPES.topic("texts").orElseThrow();
             Publisher.encoded(broker, "texts", TEXT, codec, shape).publish("Jürgen");
             assertThat(heard.take()).isEqualTo("Jürgen");
-            assertThat(types.take()).isEqualTo(codec.contentType());
+            assertThat(deliveries.take().message().header(Message.CONTENT_TYPE))
+                    .hasValue(codec.contentType());
         }
     }
 }

@@ -35,6 +35,8 @@ class MemoryBrokerTest {
     private final ManualTicker ticker = new ManualTicker();
     private final Broker broker = Broker.inMemory(ticker, new Random(3));
     private final LinkedBlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch may = new CountDownLatch(1);
 
     @AfterEach
     void close() {
@@ -51,7 +53,7 @@ class MemoryBrokerTest {
                         .drain(Duration.ZERO);
         broker.subscribe("orders", this::refuse, terms);
         broker.publish("orders", Message.of("7"));
-        var begun = ticker.now();
+        var start = ticker.now();
         for (int full : new int[] {1, 2, 4, 4, 4}) {
             assertThat(received.take().topic()).isEqualTo("orders");
             ticker.awaitSleepers(WATCH + 1);
@@ -60,21 +62,14 @@ class MemoryBrokerTest {
             ticker.advance(Duration.ofMillis(full * 500L + 1));
         }
         assertThat(received.take().attempt()).isEqualTo(6);
-        assertThat(Duration.between(begun, ticker.now())).isEqualTo(Duration.ofSeconds(15));
+        assertThat(Duration.between(start, ticker.now())).isEqualTo(Duration.ofSeconds(15));
     }
 
     @Test
     void anAttemptIsInterruptedWhenItsTimeIsOver() throws Exception {
         broker.subscribe("orders.dead", received::add, Terms.alone());
-        var hanging = new CountDownLatch(1);
-        var begun = new CountDownLatch(1);
         broker.subscribe(
-                "orders",
-                delivery -> {
-                    begun.countDown();
-                    hanging.await();
-                },
-                Terms.alone().attempts(1).timeLimit(Duration.ofMinutes(3)));
+                "orders", this::hold, Terms.alone().attempts(1).timeLimit(Duration.ofMinutes(3)));
         broker.publish("orders", Message.of("7"));
         begun.await();
         ticker.awaitSleepers(2);
@@ -110,16 +105,7 @@ class MemoryBrokerTest {
     @Test
     void aPublisherTimesOutAfterFiveSecondsAndItsMessageIsNotDelivered() throws Exception {
         broker.subscribe("orders", received::add, Terms.alone());
-        var begun = new CountDownLatch(1);
-        var may = new CountDownLatch(1);
-        var slow =
-                broker.subscribe(
-                        "orders",
-                        delivery -> {
-                            begun.countDown();
-                            may.await();
-                        },
-                        Terms.alone().waiting(1).timeLimit(HOUR));
+        var slow = broker.subscribe("orders", this::hold, Terms.alone().waiting(1).timeLimit(HOUR));
         broker.publish("orders", Message.of("0"));
         begun.await();
         broker.publish("orders", Message.of("1"));
@@ -143,7 +129,6 @@ class MemoryBrokerTest {
 
     @Test
     void closingTheLastSubscriptionDrainsTheQueueWithATimeout() throws Exception {
-        var may = new CountDownLatch(1);
         var subscription =
                 broker.subscribe(
                         "orders",
@@ -164,8 +149,6 @@ class MemoryBrokerTest {
 
     @Test
     void aReceiverThatIgnoresItsInterruptDoesNotKeepClosingWaiting() throws Exception {
-        var begun = new CountDownLatch(1);
-        var may = new CountDownLatch(1);
         var subscription =
                 broker.subscribe(
                         "orders",
@@ -207,6 +190,11 @@ class MemoryBrokerTest {
             all.await();
             assertThat(most).isLessThanOrEqualTo(101);
         }
+    }
+
+    private void hold(Delivery delivery) throws InterruptedException {
+        begun.countDown();
+        may.await();
     }
 
     private void refuse(Delivery delivery) {

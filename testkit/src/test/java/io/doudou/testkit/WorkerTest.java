@@ -56,10 +56,7 @@ class WorkerTest {
         next.add(new NoClassDefFoundError("gone"));
         next.add(new StackOverflowError());
         next.add(new Speechless());
-        var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
-        workers.create("renewal", this::task).start();
-        worked.await();
+        workOff("renewal");
     }
 
     @Test
@@ -128,10 +125,7 @@ class WorkerTest {
     @Test
     void anInterruptThatTheTaskLeavesBehindDoesNotReachTheNextOne() throws InterruptedException {
         next.add(new Fine(() -> Thread.currentThread().interrupt()));
-        var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
-        workers.create("renewal", this::task).start();
-        worked.await();
+        workOff("renewal");
         assertThat(workers.statuses()).allMatch(each -> each.restarts() == 0);
     }
 
@@ -140,10 +134,7 @@ class WorkerTest {
         LongStream.range(0, 8).forEach(_ -> next.add(new IllegalStateException()));
         next.add(new Fine(() -> {}));
         next.add(new IllegalStateException());
-        var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
-        workers.create("renewal", this::task).start();
-        worked.await();
+        workOff("renewal");
         assertThat(pauses.stream().map(Duration::toMillis))
                 .containsExactly(100L, 200L, 400L, 800L, 1600L, 3200L, 5000L, 5000L, 100L);
     }
@@ -155,10 +146,7 @@ class WorkerTest {
         next.add(first);
         next.add(new IllegalStateException("second"));
         next.add(new Fine(() -> {}));
-        var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
-        workers.create("renewal", this::task).start();
-        worked.await();
+        workOff("renewal");
         assertThat(log.records())
                 .extracting(LogRecord::getLevel, LogRecord::getMessage, LogRecord::getThrown)
                 .containsExactly(
@@ -195,11 +183,7 @@ class WorkerTest {
     void theRestartsOfAWorkerThatHasEndedStillCount() throws InterruptedException {
         next.add(new IllegalStateException());
         next.add(new Fine(() -> {}));
-        var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
-        var worker = workers.create("orders", this::task);
-        worker.start();
-        worked.await();
+        var worker = workOff("orders");
         worker.close();
         worker.join();
         assertThat(workers.statuses()).hasSize(1).allMatch(each -> each.restarts() == 1);
@@ -250,6 +234,16 @@ class WorkerTest {
         next.add(new Fine(() -> isVirtual.add(Thread.currentThread().isVirtual())));
         workers.create("loop", this::task).onPlatformThread().start();
         assertThat(isVirtual.take()).isFalse();
+    }
+
+    /** Starts a worker, and waits until its task has done everything in {@link #next}. */
+    private Worker workOff(String name) throws InterruptedException {
+        var worked = new CountDownLatch(1);
+        next.add(new Fine(worked::countDown));
+        var worker = workers.create(name, this::task);
+        worker.start();
+        worked.await();
+        return worker;
     }
 
     private void task() throws Exception {

@@ -227,13 +227,11 @@ class DirectProtobufTest {
             many.varint(1 << 3 | ProtobufWire.LENGTH);
             many.varint(0);
         }
+        var message = many.toByteArray();
         assertThatExceptionOfType(FallbackToJson.class)
-                .isThrownBy(() -> WireReader.read(wides, many.toByteArray(), values, true));
+                .isThrownBy(() -> WireReader.read(wides, message, values, true));
         assertThatExceptionOfType(Malformed.class)
-                .isThrownBy(
-                        () ->
-                                DIRECT.read(
-                                        wides, many.toByteArray(), "wides", values, new Problems()))
+                .isThrownBy(() -> DIRECT.read(wides, message, "wides", values, new Problems()))
                 .withMessageContaining("bytes of JSON");
     }
 
