@@ -82,15 +82,11 @@ public final class Listeners {
 
     /** Returns a copy with changed delivery terms. */
     public Listeners terms(UnaryOperator<Terms> change) {
-        return new Listeners(
-                list.stream()
-                        .map(
-                                each ->
-                                        new Listener(
-                                                each.topic(),
-                                                each.receiver(),
-                                                change.apply(each.terms())))
-                        .toList());
+        var changed = new ArrayList<Listener>();
+        for (var each : list) {
+            changed.add(new Listener(each.topic(), each.receiver(), change.apply(each.terms())));
+        }
+        return new Listeners(changed);
     }
 
     /** All receivers, in the order in which they were added. */

@@ -87,15 +87,9 @@ final class JsonTextReader extends JsonReader {
             Values values) {
         try (var tokens = Tokens.of(json)) {
             tokens.next();
-            var value =
-                    codec.read(
-                            new JsonTextReader(
-                                    tokens,
-                                    name,
-                                    problems,
-                                    limited,
-                                    values,
-                                    new Effort(json.length)));
+            var effort = new Effort(json.length);
+            var reader = new JsonTextReader(tokens, name, problems, limited, values, effort);
+            var value = codec.read(reader);
             if (!tokens.ends()) {
                 throw new NotJson("must be one JSON value, but has trailing data");
             }
@@ -302,11 +296,10 @@ final class JsonTextReader extends JsonReader {
         var path = tokens.path(name);
         var json = tokens.part();
         if (allows(json) && !addElement(json, path, element, elements, isWrapped)) {
-            JsonParts.ofObject(json)
-                    .forEach(
-                            (key, part) ->
-                                    readPart(part, path + "." + key, problems)
-                                            .addWrapped(element, elements));
+            for (var member : JsonParts.ofObject(json).entrySet()) {
+                var reader = readPart(member.getValue(), path + "." + member.getKey(), problems);
+                reader.addWrapped(element, elements);
+            }
         }
     }
 

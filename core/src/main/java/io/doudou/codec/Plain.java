@@ -2,8 +2,6 @@ package io.doudou.codec;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -64,8 +62,8 @@ enum Plain {
             case FLOAT -> parseFloat(text);
             case DOUBLE -> parseDouble(text);
             case CHAR -> parseChar(text);
-            case DECIMAL -> parseDecimal(text);
-            case BIG_INTEGER -> parseBigInteger(text);
+            case DECIMAL -> present(Numbers.decimal(text));
+            case BIG_INTEGER -> present(Numbers.bigInteger(digits(text)));
             case UUID -> parseUuid(text);
             case INSTANT -> parseInstant(text);
             case LOCAL_DATE -> LocalDate.parse(text);
@@ -144,14 +142,6 @@ enum Plain {
             throw new IllegalArgumentException(text);
         }
         return text.charAt(0);
-    }
-
-    private static BigDecimal parseDecimal(String text) {
-        return present(Numbers.decimal(text));
-    }
-
-    private static BigInteger parseBigInteger(String text) {
-        return present(Numbers.bigInteger(digits(text)));
     }
 
     private static <T> T present(@Nullable T value) {

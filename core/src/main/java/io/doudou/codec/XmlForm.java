@@ -19,11 +19,8 @@ public record XmlForm(String name, String elements, boolean isAttribute) {
      */
     public static XmlForm of(String name) {
         var clean = OTHER.matcher(name).replaceAll("_");
-        boolean isBegun = !clean.isEmpty() && (clean.charAt(0) == '_' || isLetter(clean));
+        boolean isBegun =
+                !clean.isEmpty() && (clean.charAt(0) == '_' || Character.isLetter(clean.charAt(0)));
         return new XmlForm(isBegun ? clean : "_" + clean, "", false);
-    }
-
-    private static boolean isLetter(String name) {
-        return Character.isLetter(name.charAt(0));
     }
 }

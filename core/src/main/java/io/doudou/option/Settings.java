@@ -292,16 +292,7 @@ public final class Settings {
     }
 
     private static boolean endsFileName(String name) {
-        for (int i = 0; i < name.length(); i++) {
-            if ("-_".indexOf(name.charAt(i)) < 0 && !isLetterOrDigit(name.charAt(i))) {
-                return false;
-            }
-        }
-        return name.length() <= ENVIRONMENT_LENGTH_MAX;
-    }
-
-    private static boolean isLetterOrDigit(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+        return name.length() <= ENVIRONMENT_LENGTH_MAX && name.matches("[A-Za-z0-9_-]*");
     }
 
     private Set<String> names(boolean onCommandLine) {

@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,12 +23,12 @@ public final class MachineName {
 
     /** The name; {@code localhost} without one. */
     public static String text() {
-        return Stream.<Supplied>of(
+        return Stream.<Supplier<Optional<String>>>of(
                         MachineName::ofKernel,
                         () -> Optional.ofNullable(System.getenv("COMPUTERNAME")),
                         MachineName::resolved,
                         () -> Optional.ofNullable(System.getenv("HOSTNAME")))
-                .flatMap(source -> source.name().stream())
+                .flatMap(source -> source.get().stream())
                 .map(String::strip)
                 .filter(MachineName::isName)
                 .findFirst()
@@ -63,9 +64,5 @@ public final class MachineName {
         } catch (UnknownHostException withoutAddress) {
             return Optional.empty();
         }
-    }
-
-    private interface Supplied {
-        Optional<String> name();
     }
 }

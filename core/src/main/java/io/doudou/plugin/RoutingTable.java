@@ -59,25 +59,21 @@ record RoutingTable(Optional<String> ip4, Optional<String> ip6) {
     /** Columns: interface, destination, gateway, flags, two counts, metric, mask. */
     private static Optional<Route> ip4Route(String line) {
         var columns = line.strip().split("\\s+");
-        return columns.length > 7 && columns[1].equals(IP4_ANY) && columns[7].equals(IP4_ANY)
-                ? Optional.of(
-                        new Route(
-                                columns[0],
-                                Long.parseLong(columns[3], HEXADECIMAL),
-                                Long.parseLong(columns[6])))
-                : Optional.empty();
+        if (columns.length <= 7 || !columns[1].equals(IP4_ANY) || !columns[7].equals(IP4_ANY)) {
+            return Optional.empty();
+        }
+        var flags = Long.parseLong(columns[3], HEXADECIMAL);
+        return Optional.of(new Route(columns[0], flags, Long.parseLong(columns[6])));
     }
 
     /** Columns: destination, its length, source, its length, gateway, metric, two counts, flags. */
     private static Optional<Route> ip6Route(String line) {
         var columns = line.strip().split("\\s+");
-        return columns.length > 9 && columns[0].equals(IP6_ANY) && columns[1].equals("00")
-                ? Optional.of(
-                        new Route(
-                                columns[9],
-                                Long.parseLong(columns[8], HEXADECIMAL),
-                                Long.parseLong(columns[5], HEXADECIMAL)))
-                : Optional.empty();
+        if (columns.length <= 9 || !columns[0].equals(IP6_ANY) || !columns[1].equals("00")) {
+            return Optional.empty();
+        }
+        var flags = Long.parseLong(columns[8], HEXADECIMAL);
+        return Optional.of(new Route(columns[9], flags, Long.parseLong(columns[5], HEXADECIMAL)));
     }
 
     private record Route(String network, long flags, long metric) {}

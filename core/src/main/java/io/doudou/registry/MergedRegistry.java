@@ -104,12 +104,9 @@ final class MergedRegistry implements Registry {
             failures.subList(1, failures.size()).forEach(first::addSuppressed);
             throw first;
         }
-        failures.forEach(
-                failure ->
-                        LOG.log(
-                                Level.WARNING,
-                                "one of several registries failed: {0}",
-                                failure.getMessage()));
+        for (var failure : failures) {
+            LOG.log(Level.WARNING, "one of several registries failed: {0}", failure.getMessage());
+        }
         return results;
     }
 

@@ -25,26 +25,19 @@ public interface Roster {
             public List<Sighting> sightings() {
                 var all = new ArrayList<Sighting>();
                 for (var name : registry.list()) {
-                    registry.lookup(name).forEach(service -> add(all, service));
+                    for (var service : registry.lookup(name)) {
+                        service.nodes().forEach(node -> all.add(alive(service, node)));
+                    }
                 }
                 return all;
             }
 
-            private void add(List<Sighting> all, Service service) {
-                for (var node : service.nodes()) {
-                    all.add(
-                            new Sighting(
-                                    service.name(),
-                                    node.id(),
-                                    node.address(),
-                                    Sighting.Status.ALIVE,
-                                    details(node)));
-                }
-            }
-
-            private Map<String, String> details(Node node) {
+            private static Sighting alive(Service service, Node node) {
                 var pages = node.metadata().get(Sighting.PAGES_PORT);
-                return pages == null ? Map.of() : Map.of(Sighting.PAGES_PORT, pages);
+                Map<String, String> details =
+                        pages == null ? Map.of() : Map.of(Sighting.PAGES_PORT, pages);
+                return new Sighting(
+                        service.name(), node.id(), node.address(), Sighting.Status.ALIVE, details);
             }
 
             @Override

@@ -4,7 +4,6 @@ import io.doudou.registry.Node;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Weighted round robin. One lock guards the state, which is kept for current nodes only. */
@@ -50,11 +49,9 @@ final class SmoothWeighted implements Selector {
         turns =
                 new Turns(
                         current.stream().mapToInt(SmoothWeighted::weight).toArray(),
-                        current.stream().mapToLong(node -> credit(node, before)).toArray());
-    }
-
-    private static long credit(Node node, Map<String, Long> before) {
-        return before.getOrDefault(node.id(), 0L);
+                        current.stream()
+                                .mapToLong(node -> before.getOrDefault(node.id(), 0L))
+                                .toArray());
     }
 
     /** Reads the weight from the metadata of other machines: an invalid one counts as 1. */

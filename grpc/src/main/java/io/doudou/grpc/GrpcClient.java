@@ -77,13 +77,11 @@ final class GrpcClient implements Protocol.Client {
         }
         headers.set(GrpcFrames.ACCEPT_ENCODING, GrpcFrames.ACCEPTED);
         call.leftNanos().ifPresent(left -> headers.set(GrpcTimeout.HEADER, timeout(left)));
-        call.metadata()
-                .forEach(
-                        (name, value) -> {
-                            if (value.chars().allMatch(each -> each >= ' ' && each <= '~')) {
-                                headers.set(name, value);
-                            }
-                        });
+        for (var entry : call.metadata().entrySet()) {
+            if (entry.getValue().chars().allMatch(each -> each >= ' ' && each <= '~')) {
+                headers.set(entry.getKey(), entry.getValue());
+            }
+        }
         return headers;
     }
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -129,14 +128,9 @@ final class GrpcServer implements Protocol.Server {
     }
 
     private static ProcedureShape shape(Procedure procedure, MessageForm form) {
-        return procedure
-                .shape()
-                .or(
-                        () ->
-                                form.isFramedJson()
-                                        ? Optional.of(MessageForm.JSON_SHAPE)
-                                        : Optional.empty())
-                .orElseThrow(() -> unsupported(form.contentType()));
+        return form.isFramedJson()
+                ? procedure.shape().orElse(MessageForm.JSON_SHAPE)
+                : procedure.shape().orElseThrow(() -> unsupported(form.contentType()));
     }
 
     private static Fault unsupported(String type) {

@@ -96,20 +96,15 @@ final class GrpcServices {
             if (procedure.shape().isPresent()) {
                 var name = procedure.name();
                 var of = new Interface(name.substring(0, name.indexOf('.')), procedure.shapes());
-                byInterface
-                        .computeIfAbsent(of, key -> new ArrayList<>())
-                        .add(
-                                new ServiceFile.Method(
-                                        name, procedure.takesStream(), procedure.givesStream()));
+                var method =
+                        new ServiceFile.Method(
+                                name, procedure.takesStream(), procedure.givesStream());
+                byInterface.computeIfAbsent(of, key -> new ArrayList<>()).add(method);
             }
         }
-        return byInterface.entrySet().stream()
-                .map(
-                        each ->
-                                new ServiceFile(
-                                        each.getKey().name(),
-                                        each.getKey().shapes(),
-                                        each.getValue()))
-                .toList();
+        var files = new ArrayList<ServiceFile>();
+        byInterface.forEach(
+                (of, methods) -> files.add(new ServiceFile(of.name(), of.shapes(), methods)));
+        return files;
     }
 }

@@ -137,11 +137,8 @@ final class GrpcStatus {
     }
 
     private static ProtoFields info(String service, Fault fault) {
-        var info = new ProtoFields().text(1, fault.code()).text(2, service);
-        fault.attributes()
-                .forEach(
-                        (name, value) ->
-                                info.message(3, new ProtoFields().text(1, name).text(2, value)));
+        var info = texts(fault.code(), service);
+        fault.attributes().forEach((name, value) -> info.message(3, texts(name, value)));
         return info;
     }
 
@@ -149,14 +146,12 @@ final class GrpcStatus {
         var all = new ProtoFields();
         problems.stream()
                 .limit(PROBLEMS_MAX)
-                .forEach(
-                        each ->
-                                all.message(
-                                        1,
-                                        new ProtoFields()
-                                                .text(1, each.name())
-                                                .text(2, each.detail())));
+                .forEach(each -> all.message(1, texts(each.name(), each.detail())));
         return all;
+    }
+
+    private static ProtoFields texts(String first, String second) {
+        return new ProtoFields().text(1, first).text(2, second);
     }
 
     private static String cut(String text) {

@@ -176,13 +176,11 @@ public final class ExitGuard {
             return hanging(stopping, stopping.getStackTrace());
         }
         var threads = new StringJoiner("; ");
-        Thread.getAllStackTraces()
-                .forEach(
-                        (thread, frames) -> {
-                            if (!beforeHooks.contains(thread)) {
-                                threads.add(hanging(thread, frames));
-                            }
-                        });
+        for (var thread : Thread.getAllStackTraces().entrySet()) {
+            if (!beforeHooks.contains(thread.getKey())) {
+                threads.add(hanging(thread.getKey(), thread.getValue()));
+            }
+        }
         return threads.toString();
     }
 

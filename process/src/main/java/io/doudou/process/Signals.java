@@ -52,20 +52,18 @@ public final class Signals {
 
     /** Ends the process as soon as {@code thread} has ended; with status 0 unless it failed. */
     public void endProcessAfter(Thread thread) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("doudou-exit")
-                .start(
-                        () -> {
-                            try {
-                                thread.join();
-                            } catch (InterruptedException atOnce) {
-                                Thread.currentThread().interrupt();
-                            }
-                            ended.countDown();
-                            guard.hooksBegin();
-                            System.exit(status.get());
-                        });
+        Thread.ofPlatform().daemon().name("doudou-exit").start(() -> exitAfter(thread));
+    }
+
+    private void exitAfter(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException atOnce) {
+            Thread.currentThread().interrupt();
+        }
+        ended.countDown();
+        guard.hooksBegin();
+        System.exit(status.get());
     }
 
     private void handle(String name) {

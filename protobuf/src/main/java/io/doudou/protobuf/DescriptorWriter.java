@@ -227,26 +227,11 @@ final class DescriptorWriter {
 
     /** The synthetic message type for the entries of a map. */
     private ProtoFields entry(String map, FieldShape field) {
-        var key =
-                new ProtoFields()
-                        .text(1, "key")
-                        .number(3, 1)
-                        .number(4, LABEL_OPTIONAL)
-                        .number(5, type(FieldKind.STRING))
-                        .text(10, "key");
-        var value =
-                new ProtoFields()
-                        .text(1, "value")
-                        .number(3, 2)
-                        .number(4, LABEL_OPTIONAL)
-                        .number(5, type(field.kind()))
-                        .text(6, typeName(field))
-                        .text(10, "value");
-        return new ProtoFields()
-                .text(1, ProtoNames.entry(map))
-                .message(2, key)
-                .message(2, value)
-                .message(7, new ProtoFields().number(7, 1));
+        var written = new ProtoFields().text(1, ProtoNames.entry(map));
+        for (var each : field.entry().fields()) {
+            written.message(2, field(field.entry(), each, each.name(), List.of(), false));
+        }
+        return written.message(7, new ProtoFields().number(7, 1));
     }
 
     private String typeName(FieldShape field) {

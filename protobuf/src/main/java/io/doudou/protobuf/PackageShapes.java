@@ -32,15 +32,9 @@ final class PackageShapes {
 
     /** Adds the types of a service. */
     void add(String service, ServiceShapes shapes) {
-        shapes.enums()
-                .forEach(
-                        each ->
-                                add(
-                                        service,
-                                        each.name(),
-                                        each,
-                                        enums,
-                                        other -> isAlike(each, other)));
+        for (var each : shapes.enums()) {
+            add(service, each.name(), each, enums, other -> isAlike(each, other));
+        }
         for (var each : shapes.messages()) {
             if (isWellKnown(each)) {
                 wellKnown.add(each.name());

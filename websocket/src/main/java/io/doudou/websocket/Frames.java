@@ -1,6 +1,7 @@
 package io.doudou.websocket;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandler;
@@ -105,16 +106,9 @@ final class Frames implements AutoCloseable {
     void write(WebSocketFrame frame, ByteArrayOutputStream to) {
         codec.writeOutbound(frame);
         for (ByteBuf part = codec.readOutbound(); part != null; part = codec.readOutbound()) {
-            to.write(bytes(part), 0, part.readableBytes());
+            to.writeBytes(ByteBufUtil.getBytes(part));
             part.release();
         }
-    }
-
-    /** The content of a frame or of a part of one. */
-    static byte[] bytes(ByteBuf content) {
-        var bytes = new byte[content.readableBytes()];
-        content.getBytes(content.readerIndex(), bytes);
-        return bytes;
     }
 
     /** Frees the native memory of the compression. */

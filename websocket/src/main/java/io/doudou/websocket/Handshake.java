@@ -79,19 +79,13 @@ final class Handshake {
 
     /** The response that accepts the connection. */
     static byte[] accepted(HeaderList headers, @Nullable Compression compression) {
-        var response =
-                new StringBuilder("HTTP/1.1 101 Switching Protocols\r\n")
-                        .append("Upgrade: websocket\r\nConnection: Upgrade\r\n")
-                        .append(ACCEPT)
-                        .append(": ")
-                        .append(accept(String.valueOf(headers.get(KEY))))
-                        .append("\r\n");
+        var response = "HTTP/1.1 101 Switching Protocols\r\n";
+        response += "Upgrade: websocket\r\nConnection: Upgrade\r\n";
+        response += ACCEPT + ": " + accept(String.valueOf(headers.get(KEY))) + "\r\n";
         if (compression != null) {
-            response.append("Sec-WebSocket-Extensions: ")
-                    .append(compression.answer())
-                    .append("\r\n");
+            response += "Sec-WebSocket-Extensions: " + compression.answer() + "\r\n";
         }
-        return response.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+        return (response + "\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Computes {@code Sec-WebSocket-Accept} from the key of a request. */

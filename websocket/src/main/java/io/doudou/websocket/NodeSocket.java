@@ -10,6 +10,7 @@ import io.doudou.protocol.NodeCall;
 import io.doudou.protocol.ProblemReader;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -135,7 +136,7 @@ final class NodeSocket implements Source<byte[]> {
             while (!isEnded) {
                 switch (frame()) {
                     case TextWebSocketFrame text -> {
-                        return value(Frames.bytes(text.content()));
+                        return value(ByteBufUtil.getBytes(text.content()));
                     }
                     case PingWebSocketFrame ping ->
                             send(new PongWebSocketFrame(ping.content().retain()));

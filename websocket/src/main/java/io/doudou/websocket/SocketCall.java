@@ -12,6 +12,7 @@ import io.doudou.protocol.Reply;
 import io.doudou.protocol.Value;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.compression.DecompressionException;
@@ -303,8 +304,8 @@ final class SocketCall implements Reply.Takeover {
     /** Handles a frame; returns whether more follow. */
     private boolean take(WebSocketFrame frame) throws InterruptedException {
         switch (frame) {
-            case TextWebSocketFrame text -> receive(Frames.bytes(text.content()));
-            case PingWebSocketFrame ping -> outbox.pong(Frames.bytes(ping.content()));
+            case TextWebSocketFrame text -> receive(ByteBufUtil.getBytes(text.content()));
+            case PingWebSocketFrame ping -> outbox.pong(ByteBufUtil.getBytes(ping.content()));
             case PongWebSocketFrame pong -> {}
             case CloseWebSocketFrame close -> {
                 var code = close.statusCode();

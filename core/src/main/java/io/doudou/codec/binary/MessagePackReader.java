@@ -62,7 +62,7 @@ final class MessagePackReader {
 
     private void message(MessageShape shape) {
         switch (shape.form()) {
-            case RECORD -> record(shape);
+            case RECORD -> record(shape, "");
             case CHOICE -> record(chosen(shape), shape.discriminator());
             case VALUE -> field(shape.fields().getFirst());
             case ONEOF -> oneof(shape);
@@ -73,7 +73,7 @@ final class MessagePackReader {
     private void oneof(MessageShape shape) {
         var field = isMap(peek()) ? chosenField(shape) : null;
         if (field == null) {
-            record(null);
+            record(null, "");
             return;
         }
         nest();
@@ -91,17 +91,12 @@ final class MessagePackReader {
         depth--;
     }
 
-    private void record(@Nullable MessageShape shape) {
-        record(shape, "");
-    }
-
     /**
      * @param shape null when the fields are unknown
      * @param discriminator a member that is copied although it is not a field
      */
     private void record(@Nullable MessageShape shape, String discriminator) {
-        int kind = peek();
-        if (!isMap(kind)) {
+        if (!isMap(peek())) {
             other();
             return;
         }

@@ -115,14 +115,12 @@ final class MessagePackWriter {
         switch (field.kind()) {
             case BOOL -> out.put(JsonInput.isTrue(in) ? 0xC3 : 0xC2);
             case FLOAT -> {
-                out.put(0xCA);
                 int bits = Float.floatToIntBits(JsonInput.number(in).getFloatValue());
-                out.bigEndian(bits, Integer.BYTES);
+                sized(0xCA, bits, Integer.BYTES);
             }
             case DOUBLE -> {
-                out.put(0xCB);
                 long bits = Double.doubleToLongBits(JsonInput.number(in).getDoubleValue());
-                out.bigEndian(bits, Long.BYTES);
+                sized(0xCB, bits, Long.BYTES);
             }
             case STRING, TEXT, ENUM -> text(JsonInput.text(in));
             case DECIMAL -> text(JsonInput.decimal(in));

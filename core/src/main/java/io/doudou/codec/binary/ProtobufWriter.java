@@ -144,13 +144,11 @@ final class ProtobufWriter {
             case ENUM -> varint(JsonInput.constant(field, in));
             case FLOAT -> {
                 int bits = Float.floatToRawIntBits(JsonInput.number(in).getFloatValue());
-                out.littleEndian(bits, Integer.BYTES);
-                yield bits != 0;
+                yield fixed(bits, Integer.BYTES);
             }
             case DOUBLE -> {
                 long bits = Double.doubleToRawLongBits(JsonInput.number(in).getDoubleValue());
-                out.littleEndian(bits, Long.BYTES);
-                yield bits != 0;
+                yield fixed(bits, Long.BYTES);
             }
             case STRING, TEXT -> text(JsonInput.text(in));
             case DECIMAL -> text(JsonInput.decimal(in));

@@ -31,7 +31,10 @@ final class WireTime {
     @SuppressWarnings("unchecked") // That scalar has this type.
     static <T> T read(WireInput in, int end, @Nullable Form form, Scalar<T> scalar) {
         long seconds = part(in, end, SECONDS_TAG);
-        int nanos = last(in, end);
+        int nanos = (int) part(in, end, NANOS_TAG);
+        if (in.at != end) {
+            throw new FallbackToJson();
+        }
         if (form == Form.TIMESTAMP) {
             var instant = Instant.ofEpochSecond(seconds, nanos);
             return scalar == Scalar.INSTANT ? (T) instant : scalar.parse(instant.toString());
@@ -40,14 +43,6 @@ final class WireTime {
             return scalar == Scalar.DURATION ? (T) duration : scalar.parse(duration.toString());
         }
         throw new FallbackToJson();
-    }
-
-    private static int last(WireInput in, int end) {
-        int nanos = (int) part(in, end, NANOS_TAG);
-        if (in.at != end) {
-            throw new FallbackToJson();
-        }
-        return nanos;
     }
 
     private static long part(WireInput in, int end, int tag) {
