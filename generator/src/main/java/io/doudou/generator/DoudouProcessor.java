@@ -8,6 +8,7 @@ import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.read.Comments;
 import io.doudou.generator.read.ElementOrigin;
+import io.doudou.generator.read.ModelReader;
 import io.doudou.generator.read.ServiceReader;
 import io.doudou.generator.read.TableReader;
 import io.doudou.generator.read.TopicsReader;
@@ -33,6 +34,7 @@ import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.Elements;
 import javax.tools.Diagnostic;
 import javax.tools.StandardLocation;
 
@@ -99,7 +101,7 @@ public final class DoudouProcessor extends AbstractProcessor {
     private Set<TypeElement> typesOf(
             Set<? extends TypeElement> annotations, RoundEnvironment round) {
         var types = new LinkedHashSet<TypeElement>();
-        deferred.forEach(name -> types.add(processingEnv.getElementUtils().getTypeElement(name)));
+        deferred.forEach(name -> types.add(elements().getTypeElement(name)));
         deferred.clear();
         for (var annotation : annotations) {
             if (!OURS.contains(annotation.getQualifiedName().toString())) {
@@ -127,21 +129,14 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private void process(TypeElement type, Options options, boolean isLast) {
-        var reader =
-                new ServiceReader(
-                        processingEnv.getElementUtils(), options, Comments.of(processingEnv));
+        var reader = new ServiceReader(elements(), options, Comments.of(processingEnv));
         var service = reader.read(type);
-        if (reader.isUnresolved() && !isLast) {
-            deferred.add(type.getQualifiedName().toString());
+        if (defers(reader, type, isLast)) {
             return;
         }
-        var problems = new ArrayList<>(reader.problems());
-        problems.addAll(Checks.of(service));
-        warn(reader.warnings(), type);
-        problems.forEach(problem -> report(problem, type));
-        UncheckedResults.warn(type, processingEnv.getElementUtils(), processingEnv.getMessager());
-        // If no processor generates the missing type, the compiler itself reports it.
-        if (!problems.isEmpty() || reader.isUnresolved()) {
+        boolean isValid = reportAll(reader, Checks.of(service), type);
+        UncheckedResults.warn(type, elements(), processingEnv.getMessager());
+        if (!isValid) {
             return;
         }
         if (service.profile().remote()) {
@@ -153,19 +148,9 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private void processTopics(TypeElement type, Options options, boolean isLast) {
-        var reader =
-                new TopicsReader(
-                        processingEnv.getElementUtils(), options, Comments.of(processingEnv));
+        var reader = new TopicsReader(elements(), options, Comments.of(processingEnv));
         var topics = reader.read(type);
-        if (reader.isUnresolved() && !isLast) {
-            deferred.add(type.getQualifiedName().toString());
-            return;
-        }
-        var problems = new ArrayList<>(reader.problems());
-        problems.addAll(Checks.of(topics));
-        warn(reader.warnings(), type);
-        problems.forEach(problem -> report(problem, type));
-        if (problems.isEmpty() && !reader.isUnresolved()) {
+        if (!defers(reader, type, isLast) && reportAll(reader, Checks.of(topics), type)) {
             numbered(topics.contract().javaName(), ShapesReader.read(topics), type)
                     .map(shapes -> JavaWriter.write(topics, shapes, isGeneratedVisible(type)))
                     .ifPresent(sources -> write(sources, type));
@@ -176,12 +161,9 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (type.getKind() != ElementKind.RECORD || !isVisible(DAO, type)) {
             return;
         }
-        var reader =
-                new TableReader(
-                        processingEnv.getElementUtils(), options, Comments.of(processingEnv));
+        var reader = new TableReader(elements(), options, Comments.of(processingEnv));
         var table = reader.read(type);
-        if (reader.isUnresolved() && !isLast) {
-            deferred.add(type.getQualifiedName().toString());
+        if (defers(reader, type, isLast)) {
             return;
         }
         reader.problems().forEach(problem -> report(problem, type));
@@ -189,6 +171,26 @@ public final class DoudouProcessor extends AbstractProcessor {
             write(JavaWriter.write(table, isGeneratedVisible(type)), type);
             writeDescription(table, type);
         }
+    }
+
+    /** Puts the type off until the next round if it refers to one that is not generated yet. */
+    private boolean defers(ModelReader reader, TypeElement type, boolean isLast) {
+        boolean defers = reader.isUnresolved() && !isLast;
+        if (defers) {
+            deferred.add(type.getQualifiedName().toString());
+        }
+        return defers;
+    }
+
+    /** Reports warnings and errors; returns whether code can be generated. */
+    private boolean reportAll(ModelReader reader, List<Problem> violations, TypeElement type) {
+        if (!UncheckedResults.isSuppressed(type)) {
+            reader.warnings().forEach(warning -> report(Diagnostic.Kind.WARNING, warning, type));
+        }
+        reader.problems().forEach(problem -> report(problem, type));
+        violations.forEach(problem -> report(problem, type));
+        // If no processor generates the missing type, the compiler itself reports it.
+        return reader.problems().isEmpty() && violations.isEmpty() && !reader.isUnresolved();
     }
 
     private void writeDescription(Table table, TypeElement type) {
@@ -218,12 +220,6 @@ public final class DoudouProcessor extends AbstractProcessor {
             }
         } catch (IOException failure) {
             processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
-        }
-    }
-
-    private void warn(List<Problem> warnings, TypeElement service) {
-        if (!UncheckedResults.isSuppressed(service)) {
-            warnings.forEach(warning -> report(Diagnostic.Kind.WARNING, warning, service));
         }
     }
 
@@ -274,12 +270,16 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private boolean isVisible(String name, TypeElement type) {
-        var elements = processingEnv.getElementUtils();
-        var module = elements.getModuleOf(type);
-        return (module == null
-                        ? elements.getTypeElement(name)
-                        : elements.getTypeElement(module, name))
-                != null;
+        var module = elements().getModuleOf(type);
+        var found =
+                module == null
+                        ? elements().getTypeElement(name)
+                        : elements().getTypeElement(module, name);
+        return found != null;
+    }
+
+    private Elements elements() {
+        return processingEnv.getElementUtils();
     }
 
     private void writeSource(SourceText source, TypeElement type) throws IOException {

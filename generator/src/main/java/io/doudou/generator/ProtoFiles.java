@@ -99,10 +99,12 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
                 var lock = lock(type.getSimpleName() + LOCK_SUFFIX);
                 all.add(DoudouProcessor.isService(type) ? service(type, lock) : topics(type, lock));
             } catch (IllegalArgumentException wrong) {
-                problems.put(
-                        type.getQualifiedName().toString(),
-                        List.of(String.valueOf(wrong.getMessage())));
+                refuse(type.getQualifiedName().toString(), wrong);
             }
+        }
+
+        private void refuse(String name, IllegalArgumentException failure) {
+            problems.put(name, List.of(String.valueOf(failure.getMessage())));
         }
 
         private NumberLock lock(String name) {
@@ -149,11 +151,7 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
                 }
                 return new ProtoFiles(texts(numbers), problems);
             } catch (IllegalArgumentException wrongLock) {
-                all.forEach(
-                        each ->
-                                problems.put(
-                                        each.name(),
-                                        List.of(String.valueOf(wrongLock.getMessage()))));
+                all.forEach(each -> refuse(each.name(), wrongLock));
                 return new ProtoFiles(Map.of(), problems);
             }
         }

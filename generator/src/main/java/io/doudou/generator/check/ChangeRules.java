@@ -1,6 +1,5 @@
 package io.doudou.generator.check;
 
-import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -26,11 +25,7 @@ final class ChangeRules {
             method.parameters().forEach(each -> rules.check(each.use(), each.origin()));
             rules.check(method.result(), method.origin());
         }
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.RecordType record) {
-                record.components().forEach(each -> rules.check(inner(each.use()), each.origin()));
-            }
-        }
+        service.components().forEach(each -> rules.check(inner(each.use()), each.origin()));
         return rules.problems;
     }
 
@@ -39,15 +34,10 @@ final class ChangeRules {
     }
 
     private void check(TypeUse use, Origin origin) {
-        switch (use.type()) {
-            case Type.ChangeOf _ ->
-                    problems.add(
-                            new Problem(
-                                    origin, "a Change can only be a component of a" + " record"));
-            case Type.MapOf map -> check(map.value(), origin);
-            case Type.OptionalOf optional -> check(optional.value(), origin);
-            case Type.StreamOf stream -> check(stream.element(), origin);
-            default -> use.element().ifPresent(element -> check(element, origin));
+        if (use.type() instanceof Type.ChangeOf) {
+            problems.add(new Problem(origin, "a Change can only be a component of a record"));
+        } else {
+            use.contained().ifPresent(each -> check(each, origin));
         }
     }
 }

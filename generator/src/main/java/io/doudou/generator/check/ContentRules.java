@@ -118,9 +118,8 @@ final class ContentRules {
 
     private static boolean holdsAll(TypeUse use) {
         return use.type() instanceof Type.Raw
-                || (use.type() instanceof Type.Scalar scalar
-                        && (scalar.kind() == ScalarKind.BYTES
-                                || scalar.kind() == ScalarKind.STRING));
+                || use.type().is(ScalarKind.BYTES)
+                || use.type().is(ScalarKind.STRING);
     }
 
     private void add(Origin origin, String sentence) {

@@ -1,7 +1,5 @@
 package io.doudou.generator.check;
 
-import io.doudou.generator.model.Component;
-import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Problem;
@@ -25,11 +23,7 @@ final class FileRules {
             method.parameters().forEach(rules::checkParameter);
             rules.checkResult(method.result(), method.origin());
         }
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.RecordType record) {
-                record.components().forEach(rules::checkComponent);
-            }
-        }
+        service.components().forEach(each -> rules.checkInside(each.use(), each.origin()));
         return rules.problems;
     }
 
@@ -55,24 +49,13 @@ final class FileRules {
         }
     }
 
-    private void checkComponent(Component component) {
-        checkInside(component.use(), component.origin());
-    }
-
     private void checkInside(TypeUse use, Origin origin) {
         switch (use.type()) {
             case Type.Upload _ ->
                     add(origin, "an Upload or List<Upload> must be a parameter of its own");
             case Type.Download _ -> add(origin, "a Download must be the whole result of a method");
-            case Type.StreamOf stream -> checkInside(stream.element(), origin);
             case Type.Nothing _ -> add(origin, "void is not a value: write a type");
-            case Type.ListOf list -> checkInside(list.element(), origin);
-            case Type.SetOf set -> checkInside(set.element(), origin);
-            case Type.ArrayOf array -> checkInside(array.element(), origin);
-            case Type.MapOf map -> checkInside(map.value(), origin);
-            case Type.OptionalOf optional -> checkInside(optional.value(), origin);
-            case Type.ChangeOf change -> checkInside(change.value(), origin);
-            case Type.Anything _, Type.Raw _, Type.Scalar _, Type.Reference _ -> {}
+            default -> use.contained().ifPresent(each -> checkInside(each, origin));
         }
     }
 

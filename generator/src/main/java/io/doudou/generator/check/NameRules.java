@@ -1,5 +1,6 @@
 package io.doudou.generator.check;
 
+import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -7,6 +8,7 @@ import io.doudou.generator.model.Service;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Checks that the names in a JSON object, and the tags of a sealed interface, are unique. */
 final class NameRules {
@@ -30,24 +32,18 @@ final class NameRules {
     private void checkRecord(Declaration.RecordType record) {
         var names = new HashSet<String>();
         for (var component : record.components()) {
-            if (!names.add(component.wireName())) {
-                problems.add(
-                        new Problem(
-                                component.origin(),
-                                "another component is written as %s too: rename one of them"
-                                        .formatted(component.wireName())));
-            }
+            checkName(component, component.wireName(), "written", names);
         }
         for (var component : record.components()) {
-            for (var other : component.otherWireNames()) {
-                if (!names.add(other)) {
-                    problems.add(
-                            new Problem(
-                                    component.origin(),
-                                    "another component is read as %s too: rename one of them"
-                                            .formatted(other)));
-                }
-            }
+            component.otherWireNames().forEach(name -> checkName(component, name, "read", names));
+        }
+    }
+
+    private void checkName(Component component, String name, String verb, Set<String> names) {
+        if (!names.add(name)) {
+            var message =
+                    "another component is %s as %s too: rename one of them".formatted(verb, name);
+            problems.add(new Problem(component.origin(), message));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.doudou.generator.check;
 
-import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -23,11 +22,7 @@ final class StreamRules {
             method.parameters().forEach(each -> rules.checkOuter(each.use(), each.origin()));
             rules.checkOuter(method.result(), method.origin());
         }
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.RecordType record) {
-                record.components().forEach(each -> rules.checkInside(each.use(), each.origin()));
-            }
-        }
+        service.components().forEach(each -> rules.checkInside(each.use(), each.origin()));
         return rules.problems;
     }
 
@@ -49,22 +44,10 @@ final class StreamRules {
     }
 
     private void checkInside(TypeUse use, Origin origin) {
-        switch (use.type()) {
-            case Type.StreamOf _ ->
-                    add(origin, "a Source must be a whole parameter or a whole" + " result");
-            case Type.ListOf list -> checkInside(list.element(), origin);
-            case Type.SetOf set -> checkInside(set.element(), origin);
-            case Type.ArrayOf array -> checkInside(array.element(), origin);
-            case Type.MapOf map -> checkInside(map.value(), origin);
-            case Type.OptionalOf optional -> checkInside(optional.value(), origin);
-            case Type.ChangeOf change -> checkInside(change.value(), origin);
-            case Type.Anything _,
-                    Type.Scalar _,
-                    Type.Reference _,
-                    Type.Raw _,
-                    Type.Upload _,
-                    Type.Download _,
-                    Type.Nothing _ -> {}
+        if (use.type() instanceof Type.StreamOf) {
+            add(origin, "a Source must be a whole parameter or a whole result");
+        } else {
+            use.contained().ifPresent(each -> checkInside(each, origin));
         }
     }
 

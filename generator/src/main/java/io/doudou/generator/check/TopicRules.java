@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Checks the length of topic names, and that topic names and method names are unique. */
 final class TopicRules {
@@ -23,27 +24,19 @@ final class TopicRules {
         for (var topic : topics.list()) {
             var name = topic.name();
             var method = topic.method();
+            Consumer<String> refuse =
+                    message -> problems.add(new Problem(method.origin(), message));
             if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
-                problems.add(problem(topic, "the name of a topic has 1 to 255 characters"));
+                refuse.accept("the name of a topic has 1 to 255 characters");
             }
             var owner = owners.putIfAbsent(name, method.name());
             if (owner != null) {
-                problems.add(
-                        problem(
-                                topic,
-                                name + " is already the topic of " + owner + ": name another"));
+                refuse.accept(name + " is already the topic of " + owner + ": name another");
             }
             if (!methods.add(method.name())) {
-                problems.add(
-                        problem(
-                                topic,
-                                "a second method is called " + method.name() + ": rename it"));
+                refuse.accept("a second method is called " + method.name() + ": rename it");
             }
         }
         return problems;
-    }
-
-    private static Problem problem(Topics.Topic topic, String sentence) {
-        return new Problem(topic.method().origin(), sentence);
     }
 }

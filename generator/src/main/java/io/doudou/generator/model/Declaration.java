@@ -119,6 +119,11 @@ public sealed interface Declaration {
             arguments = List.copyOf(arguments);
             shapes = List.copyOf(shapes);
         }
+
+        /** Whether the record is one of its alternatives. */
+        public boolean permits(RecordType record) {
+            return shapes.stream().anyMatch(shape -> shape.type().name().equals(record.name()));
+        }
     }
 
     /**

@@ -75,42 +75,26 @@ public record Method(
                 Callers.UNSAID,
                 idempotent,
                 deprecated,
+                Notes.NONE,
                 origin);
     }
 
-    /** A method without notes. */
-    public Method(
-            String name,
-            String routeName,
-            Verb verb,
-            String path,
-            String doc,
-            List<Parameter> parameters,
-            TypeUse result,
-            Success success,
-            String resultDoc,
-            List<FaultDoc> faults,
-            List<JavaName> thrown,
-            Callers callers,
-            boolean idempotent,
-            boolean deprecated,
-            Origin origin) {
-        this(
+    /** A method without a route, whose only purpose is that its body gets a codec. */
+    public static Method taking(
+            Parameter body, String name, String doc, boolean deprecated, Origin origin) {
+        return new Method(
                 name,
-                routeName,
-                verb,
-                path,
+                name,
+                Verb.POST,
+                "",
                 doc,
-                parameters,
-                result,
-                success,
-                resultDoc,
-                faults,
-                thrown,
-                callers,
-                idempotent,
+                List.of(body),
+                TypeUse.of(new Type.Nothing()),
+                "",
+                List.of(),
+                List.of(),
+                false,
                 deprecated,
-                Notes.NONE,
                 origin);
     }
 

@@ -47,6 +47,11 @@ public record Parameter(
         components = List.copyOf(components);
     }
 
+    /** A required JSON body. */
+    public static Parameter body(String name, TypeUse use, Origin origin) {
+        return new Parameter(name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), origin);
+    }
+
     /** This parameter, or the leaves of its components. */
     public Stream<Parameter> leaves() {
         return components.isEmpty()

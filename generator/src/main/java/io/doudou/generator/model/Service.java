@@ -3,6 +3,7 @@ package io.doudou.generator.model;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One service interface: the root of the model.
@@ -72,5 +73,24 @@ public record Service(
             to = order < 0 ? to : middle;
         }
         throw new IllegalArgumentException("no type " + reference.name());
+    }
+
+    public Declaration.RecordType record(Type.RecordRef reference) {
+        return (Declaration.RecordType) declaration(reference);
+    }
+
+    public Declaration.ChoiceType choice(Type.ChoiceRef reference) {
+        return (Declaration.ChoiceType) declaration(reference);
+    }
+
+    /** The declarations of one kind, sorted by name. */
+    public <T extends Declaration> List<T> declarations(Class<T> kind) {
+        return declarations.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** The components of all records. */
+    public Stream<Component> components() {
+        return declarations(Declaration.RecordType.class).stream()
+                .flatMap(record -> record.components().stream());
     }
 }

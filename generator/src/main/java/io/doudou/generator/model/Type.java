@@ -8,6 +8,15 @@ public sealed interface Type {
         return this instanceof Scalar || this instanceof EnumRef;
     }
 
+    /** Whether it is a scalar of that kind. */
+    default boolean is(ScalarKind kind) {
+        return this instanceof Scalar scalar && scalar.kind() == kind;
+    }
+
+    default boolean isPrimitive() {
+        return this instanceof Scalar scalar && scalar.primitive();
+    }
+
     /**
      * A scalar, which can also be a query value, a form field or a header.
      *

@@ -20,6 +20,11 @@ public record TypeUse(Type type, boolean nullable, List<Constraint> constraints)
         return type instanceof Type.OptionalOf optional ? optional.value() : this;
     }
 
+    /** The type of a value that is present: without {@code Optional}, and never null. */
+    public TypeUse present() {
+        return new TypeUse(value().type(), false, value().constraints());
+    }
+
     /** The element type of a list, set or array. */
     public Optional<TypeUse> element() {
         return switch (type) {
@@ -38,6 +43,17 @@ public record TypeUse(Type type, boolean nullable, List<Constraint> constraints)
                     Type.Download _,
                     Type.Nothing _ ->
                     Optional.empty();
+        };
+    }
+
+    /** The type one level down: the elements or the value of any container. */
+    public Optional<TypeUse> contained() {
+        return switch (type) {
+            case Type.MapOf map -> Optional.of(map.value());
+            case Type.OptionalOf optional -> Optional.of(optional.value());
+            case Type.ChangeOf change -> Optional.of(change.value());
+            case Type.StreamOf stream -> Optional.of(stream.element());
+            default -> element();
         };
     }
 

@@ -49,6 +49,11 @@ record ColumnAttributes(
                 Annotations.nested(annotations.value(column, "check")));
     }
 
+    /** The name of the column: the given one, or else that of the field in snake case. */
+    String nameOf(Element field) {
+        return name.isEmpty() ? Cases.toSnake(field.getSimpleName().toString()) : name;
+    }
+
     /** An explicitly set number; the annotation's default does not count. */
     private static int given(AnnotationMirror column, String member) {
         return column.getElementValues().entrySet().stream()

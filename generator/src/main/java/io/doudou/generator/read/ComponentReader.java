@@ -125,7 +125,7 @@ final class ComponentReader {
     }
 
     /** The field has the component's position, and every compiler knows its line number. */
-    private static Element field(TypeElement record, RecordComponentElement component) {
+    static Element field(TypeElement record, RecordComponentElement component) {
         return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
                 .filter(field -> field.getSimpleName().equals(component.getSimpleName()))
                 .<Element>map(field -> field)
@@ -135,18 +135,14 @@ final class ComponentReader {
 
     /** Whether the record has an explicit canonical constructor, which may reject values. */
     boolean hasOwnConstructor(TypeElement record) {
-        var canonical =
-                record.getRecordComponents().stream()
-                        .map(each -> each.asType().toString())
-                        .toList();
+        var canonical = typeNames(record.getRecordComponents());
         return ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
-                .filter(
-                        each ->
-                                each.getParameters().stream()
-                                        .map(parameter -> parameter.asType().toString())
-                                        .toList()
-                                        .equals(canonical))
+                .filter(each -> typeNames(each.getParameters()).equals(canonical))
                 .anyMatch(each -> reading.elements().getOrigin(each) == Elements.Origin.EXPLICIT);
+    }
+
+    private static List<String> typeNames(List<? extends Element> elements) {
+        return elements.stream().map(each -> each.asType().toString()).toList();
     }
 
     /**
@@ -162,28 +158,26 @@ final class ComponentReader {
 
     private String wireName(RecordComponentElement component) {
         var name = component.getSimpleName().toString();
-        return reading.annotations()
-                .text(component, JSON_NAME)
-                .orElseGet(
-                        () ->
-                                switch (reading.options().names()) {
-                                    case CAMEL -> name;
-                                    case SNAKE -> Cases.toSnake(name);
-                                });
+        var derived =
+                switch (reading.options().names()) {
+                    case CAMEL -> name;
+                    case SNAKE -> Cases.toSnake(name);
+                };
+        return reading.annotations().text(component, JSON_NAME).orElse(derived);
     }
 
     private Optional<XmlNames> xmlNames(RecordComponentElement component) {
-        var annotations = reading.annotations();
-        return annotations
+        return reading.annotations()
                 .find(component, XML_NAME)
-                .map(
-                        each -> {
-                            var name = (String) annotations.value(each, "value");
-                            return new XmlNames(
-                                    name.isEmpty() ? wireName(component) : name,
-                                    (String) annotations.value(each, "elements"),
-                                    (boolean) annotations.value(each, "attribute"));
-                        });
+                .map(each -> xmlNames(component, each));
+    }
+
+    private XmlNames xmlNames(RecordComponentElement component, AnnotationMirror xml) {
+        var name = (String) reading.annotations().value(xml, "value");
+        return new XmlNames(
+                name.isEmpty() ? wireName(component) : name,
+                (String) reading.annotations().value(xml, "elements"),
+                (boolean) reading.annotations().value(xml, "attribute"));
     }
 
     /** The aliases (other case style, XML name) that no component uses as its primary name. */
@@ -211,8 +205,7 @@ final class ComponentReader {
 
     /** Whether protobuf omits a value of this type that {@code doudou.omitEmpty} would write. */
     private static boolean hasZero(Type type) {
-        return type instanceof Type.EnumRef
-                || (type instanceof Type.Scalar scalar && scalar.kind() == ScalarKind.BYTES);
+        return type instanceof Type.EnumRef || type.is(ScalarKind.BYTES);
     }
 
     /** Whether the type has a value that {@code doudou.omitEmpty} leaves out. */

@@ -97,10 +97,7 @@ final class ConstraintReader {
 
     private Optional<Constraint> readOne(
             AnnotationMirror annotation, String name, Type type, Site site) {
-        if (name.equals("NotNull")) {
-            return Optional.empty();
-        }
-        if (hasGroups(annotation, site)) {
+        if (name.equals("NotNull") || hasGroups(annotation, site)) {
             return Optional.empty();
         }
         return fitting(annotation, name, type, site)
@@ -214,24 +211,20 @@ final class ConstraintReader {
                     type instanceof Type.Scalar scalar && scalar.kind().isNumber();
             case Limit.Distinct _ -> type instanceof Type.ListOf;
             case Limit.Length _ -> hasLength(type);
-            case Limit.NotBlank _, Limit.Matches _, Limit.Email _ -> is(type, ScalarKind.STRING);
+            case Limit.NotBlank _, Limit.Matches _, Limit.Email _ -> type.is(ScalarKind.STRING);
             case Limit.Moment _ ->
                     type instanceof Type.Scalar scalar && MOMENTS.contains(scalar.kind());
-            case Limit.Exactly _ -> is(type, ScalarKind.BOOLEAN);
+            case Limit.Exactly _ -> type.is(ScalarKind.BOOLEAN);
             case Limit.Given _, Limit.Own _ -> true;
         };
     }
 
     private static boolean hasLength(Type type) {
-        return is(type, ScalarKind.STRING)
+        return type.is(ScalarKind.STRING)
                 || type instanceof Type.ListOf
                 || type instanceof Type.SetOf
                 || type instanceof Type.ArrayOf
                 || type instanceof Type.MapOf;
-    }
-
-    private static boolean is(Type type, ScalarKind kind) {
-        return type instanceof Type.Scalar scalar && scalar.kind() == kind;
     }
 
     private static String limited(Limit limit) {

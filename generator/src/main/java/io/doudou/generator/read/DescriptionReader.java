@@ -92,19 +92,17 @@ final class DescriptionReader {
 
     private static Map<String, Object> flows(Map<String, Object> attributes) {
         var flows = new LinkedHashMap<String, Object>();
-        attributes.forEach(
-                (kind, value) -> {
-                    var flow = new LinkedHashMap<>(map(value));
-                    var scopes = new LinkedHashMap<String, Object>();
-                    for (var each : list(flow.get("scopes"))) {
-                        var scope = map(each);
-                        scopes.put(
-                                String.valueOf(scope.get("name")),
-                                scope.getOrDefault("description", ""));
-                    }
-                    flow.put("scopes", scopes);
-                    flows.put(kind, flow);
-                });
+        for (var kind : attributes.entrySet()) {
+            var flow = new LinkedHashMap<>(map(kind.getValue()));
+            var scopes = new LinkedHashMap<String, Object>();
+            for (var each : list(flow.get("scopes"))) {
+                var scope = map(each);
+                scopes.put(
+                        String.valueOf(scope.get("name")), scope.getOrDefault("description", ""));
+            }
+            flow.put("scopes", scopes);
+            flows.put(kind.getKey(), flow);
+        }
         return flows;
     }
 
@@ -122,15 +120,12 @@ final class DescriptionReader {
     /** The explicitly set attributes. */
     private static Map<String, Object> members(AnnotationMirror annotation) {
         var members = new LinkedHashMap<String, Object>();
-        annotation
-                .getElementValues()
-                .forEach(
-                        (member, value) -> {
-                            var name = member.getSimpleName().toString();
-                            if (!LEFT_OUT.contains(name)) {
-                                members.put(name, plain(value.getValue()));
-                            }
-                        });
+        for (var member : annotation.getElementValues().entrySet()) {
+            var name = member.getKey().getSimpleName().toString();
+            if (!LEFT_OUT.contains(name)) {
+                members.put(name, plain(member.getValue().getValue()));
+            }
+        }
         return members;
     }
 

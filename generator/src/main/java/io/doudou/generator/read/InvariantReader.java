@@ -84,21 +84,18 @@ final class InvariantReader {
             if (isConstraint(annotation) && own.read(annotation, itself).isPresent()) {
                 var found = constraints.read(List.of(annotation), itself, site);
                 invariants.add(new Invariant("", new TypeUse(itself, false, found)));
-            } else {
+            } else if (isConstraint(annotation)) {
                 refuseAtType(annotation, site);
             }
         }
     }
 
     private void refuseAtType(AnnotationMirror annotation, Site site) {
-        if (isConstraint(annotation)) {
-            reading.refuse(
-                    site,
-                    "the constraint @"
-                            + Annotations.type(annotation).getSimpleName()
-                            + " on a type is not checked: write @AssertTrue on a method of the"
-                            + " record");
-        }
+        reading.refuse(
+                site,
+                "the constraint @"
+                        + Annotations.type(annotation).getSimpleName()
+                        + " on a type is not checked: write @AssertTrue on a method of the record");
     }
 
     private List<AnnotationMirror> constraintsAt(ExecutableElement method) {
@@ -136,10 +133,8 @@ final class InvariantReader {
                 limits.stream()
                         .map(each -> named(each, name, Rules.sentence(each.limit(), type)))
                         .toList();
-        boolean isPrimitive = type instanceof Type.Scalar scalar && scalar.primitive();
-        var invariant =
-                new Invariant(
-                        method.getSimpleName().toString(), new TypeUse(type, !isPrimitive, named));
+        var use = new TypeUse(type, !type.isPrimitive(), named);
+        var invariant = new Invariant(method.getSimpleName().toString(), use);
         if (!named.isEmpty() && !invariants.contains(invariant)) {
             invariants.add(invariant);
         }
@@ -150,9 +145,9 @@ final class InvariantReader {
         var result = method.getReturnType();
         boolean isDeclared =
                 result.getKind() == TypeKind.DECLARED
-                        && (((DeclaredType) result).asElement().getKind() != ElementKind.CLASS
-                                || isAny((DeclaredType) result))
-                        && ((DeclaredType) result).getTypeArguments().isEmpty();
+                        && result instanceof DeclaredType declared
+                        && (declared.asElement().getKind() != ElementKind.CLASS || isAny(declared))
+                        && declared.getTypeArguments().isEmpty();
         return isDeclared
                 ? new Type.RecordRef(result.toString())
                 : types.read(result, List.of(), here).type();

@@ -95,15 +95,12 @@ final class OwnConstraint {
 
     private static Map<String, String> members(AnnotationMirror annotation) {
         var members = new TreeMap<String, String>();
-        annotation
-                .getElementValues()
-                .forEach(
-                        (member, value) -> {
-                            var name = member.getSimpleName().toString();
-                            if (!LEFT_OUT.contains(name)) {
-                                members.put(name, code(member, value));
-                            }
-                        });
+        for (var member : annotation.getElementValues().entrySet()) {
+            var name = member.getKey().getSimpleName().toString();
+            if (!LEFT_OUT.contains(name)) {
+                members.put(name, code(member.getKey(), member.getValue()));
+            }
+        }
         return members;
     }
 

@@ -6,6 +6,7 @@ import io.doudou.generator.model.Type;
 import java.util.List;
 import java.util.Optional;
 
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -93,15 +94,12 @@ final class ProfileReader {
                 .filter(method -> method.getSimpleName().contentEquals("of"))
                 .filter(method -> method.getModifiers().contains(Modifier.STATIC))
                 .map(ExecutableElement::getParameters)
-                .anyMatch(
-                        parameters ->
-                                parameters.size() == 2
-                                        && isCalled(parameters.get(0).asType().toString(), "Fault")
-                                        && isCalled(
-                                                parameters.get(1).asType().toString(), "String"));
+                .filter(parameters -> parameters.size() == 2)
+                .anyMatch(two -> hasType(two.get(0), "Fault") && hasType(two.get(1), "String"));
     }
 
-    private static boolean isCalled(String type, String name) {
+    private static boolean hasType(Element parameter, String name) {
+        var type = parameter.asType().toString();
         return type.endsWith("." + name) || type.equals(name);
     }
 }

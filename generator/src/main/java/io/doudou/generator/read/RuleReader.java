@@ -90,13 +90,7 @@ final class RuleReader {
         return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
                 .filter(field -> annotations.has(field, TableReader.PERSISTENCE + "Id"))
                 .findFirst()
-                .map(
-                        field -> {
-                            var name = ColumnAttributes.of(annotations, field).name();
-                            return name.isEmpty()
-                                    ? Cases.toSnake(field.getSimpleName().toString())
-                                    : name;
-                        })
+                .map(field -> ColumnAttributes.of(annotations, field).nameOf(field))
                 .orElse("id");
     }
 

@@ -52,7 +52,7 @@ final class Rules {
     }
 
     private static String units(Type type) {
-        if (type instanceof Type.Scalar scalar && scalar.kind() == ScalarKind.STRING) {
+        if (type.is(ScalarKind.STRING)) {
             return "characters";
         }
         return type instanceof Type.MapOf ? "entries" : "elements";

@@ -2,7 +2,6 @@ package io.doudou.generator.read;
 
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.TypeUse;
 
@@ -27,12 +26,10 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /** Reads one service interface and all types that it uses. An instance is single-use. */
-public final class ServiceReader {
+public final class ServiceReader extends ModelReader {
 
     private static final String SERVICE = "io.doudou.service.Service";
 
-    private final Reading reading;
-    private final DeclarationReader declarations;
     private final MethodReader methods;
 
     public ServiceReader(Elements elements, Options options) {
@@ -40,8 +37,7 @@ public final class ServiceReader {
     }
 
     public ServiceReader(Elements elements, Options options, Comments comments) {
-        this.reading = Reading.of(elements, options, comments);
-        this.declarations = new DeclarationReader(reading);
+        super(elements, options, comments);
         this.methods = new MethodReader(reading, declarations);
     }
 
@@ -62,21 +58,6 @@ public final class ServiceReader {
                 reading.options(),
                 profile,
                 site.origin());
-    }
-
-    /** The compile errors, in the order in which they were found. */
-    public List<Problem> problems() {
-        return reading.problems().list();
-    }
-
-    /** The compiler warnings, in the order in which they were found. */
-    public List<Problem> warnings() {
-        return reading.problems().warnings();
-    }
-
-    /** Whether a type was missing that another processor may write in this compilation. */
-    public boolean isUnresolved() {
-        return reading.problems().isUnresolved();
     }
 
     private void refuseWhatIsNoService(TypeElement type, Site site) {

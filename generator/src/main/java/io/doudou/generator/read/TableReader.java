@@ -4,15 +4,11 @@ import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Table.Trait;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
-import io.doudou.generator.model.Verb;
-import io.doudou.generator.model.Wire;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,14 +23,13 @@ import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /**
  * Reads one {@code @Table} record with its Jakarta Persistence annotations. An instance is
  * single-use.
  */
-public final class TableReader {
+public final class TableReader extends ModelReader {
 
     static final String PERSISTENCE = "jakarta.persistence.";
 
@@ -46,19 +41,12 @@ public final class TableReader {
     /** The default length of {@code @Column}, and so of text columns. */
     private static final int LENGTH = 255;
 
-    private final Reading reading;
-    private final DeclarationReader declarations;
     private final Set<String> constants = new HashSet<>();
     private final List<Method> documents = new ArrayList<>();
     private final RuleReader rules;
 
-    public TableReader(Elements elements, Options options) {
-        this(elements, options, Comments.of(elements));
-    }
-
     public TableReader(Elements elements, Options options, Comments comments) {
-        this.reading = Reading.of(elements, options, comments);
-        this.declarations = new DeclarationReader(reading);
+        super(elements, options, comments);
         this.rules = new RuleReader(reading);
     }
 
@@ -80,16 +68,6 @@ public final class TableReader {
             reading.refuse(site, "a table needs a key: write @Id in front of its component");
         }
         return table;
-    }
-
-    /** The compile errors, in the order in which they were found. */
-    public List<Problem> problems() {
-        return reading.problems().list();
-    }
-
-    /** Whether a type was missing that another processor may write in this compilation. */
-    public boolean isUnresolved() {
-        return reading.problems().isUnresolved();
     }
 
     private void refuseWhatHasNoTable(TypeElement type, Site site) {
@@ -114,7 +92,7 @@ public final class TableReader {
         var parts = new ArrayList<Table.Part>();
         for (var component : record.getRecordComponents()) {
             // Persistence annotations end up on fields and methods, not on components.
-            var field = field(record, component);
+            var field = ComponentReader.field(record, component);
             var here = reading.sources().siteOf(field, record, site);
             PersistenceAdvice.on(field).forEach(sentence -> reading.refuse(here, sentence));
             parts.add(
@@ -123,14 +101,6 @@ public final class TableReader {
                             : column(component, field, doc, here));
         }
         return parts;
-    }
-
-    private static Element field(TypeElement record, RecordComponentElement component) {
-        return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
-                .filter(field -> field.getSimpleName().equals(component.getSimpleName()))
-                .<Element>map(field -> field)
-                .findFirst()
-                .orElse(component);
     }
 
     private Table.Part embedded(RecordComponentElement component, Site here) {
@@ -161,11 +131,13 @@ public final class TableReader {
                     here,
                     "no column has the type Object: write a record, or a String for any JSON");
         }
-        if (isDocument(use.value().type())) {
-            documents.add(document(name, use, here));
+        if (!use.value().type().isScalar()) {
+            // The value is kept as JSON.
+            var body = Parameter.body(name, use, here.origin());
+            documents.add(Method.taking(body, name, "", false, here.origin()));
         }
         var given = ColumnAttributes.of(reading.annotations(), field);
-        var columnName = given.name().isEmpty() ? Cases.toSnake(name) : given.name();
+        var columnName = given.nameOf(field);
         rules.add(columnName, given, field, here);
         return new Table.Column(
                 name,
@@ -232,31 +204,6 @@ public final class TableReader {
                             : new Table.Size(0, given.precision(), given.scale());
             default -> Table.Size.ANY;
         };
-    }
-
-    /** Whether a value is kept as JSON. */
-    private static boolean isDocument(Type type) {
-        return !type.isScalar();
-    }
-
-    private Method document(String name, TypeUse use, Site here) {
-        var body =
-                new Parameter(
-                        name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), here.origin());
-        return new Method(
-                name,
-                name,
-                Verb.POST,
-                "",
-                "",
-                List.of(body),
-                TypeUse.of(new Type.Nothing()),
-                "",
-                List.of(),
-                List.of(),
-                false,
-                false,
-                here.origin());
     }
 
     private Service contract(JavaName name, Site site) {

@@ -3,14 +3,9 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
-import io.doudou.generator.model.TypeUse;
-import io.doudou.generator.model.Verb;
-import io.doudou.generator.model.Wire;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +23,7 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /** Reads one topic interface and all types that its events use. An instance is single-use. */
-public final class TopicsReader {
+public final class TopicsReader extends ModelReader {
 
     static final String TOPIC = "io.doudou.service.Topic";
     private static final String KEY = "io.doudou.service.Key";
@@ -37,16 +32,12 @@ public final class TopicsReader {
             "a topic method takes one record and returns nothing: write void placed(OrderPlaced"
                     + " event)";
 
-    private final Reading reading;
-    private final DeclarationReader declarations;
-
     public TopicsReader(Elements elements, Options options) {
         this(elements, options, Comments.of(elements));
     }
 
     public TopicsReader(Elements elements, Options options, Comments comments) {
-        this.reading = Reading.of(elements, options, comments);
-        this.declarations = new DeclarationReader(reading);
+        super(elements, options, comments);
     }
 
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
@@ -76,21 +67,6 @@ public final class TopicsReader {
         return ElementFilter.typesIn(type.getEnclosedElements()).stream()
                 .map(member -> member.getSimpleName().toString())
                 .collect(Collectors.toSet());
-    }
-
-    /** The compile errors, in the order in which they were found. */
-    public List<Problem> problems() {
-        return reading.problems().list();
-    }
-
-    /** The compiler warnings, in the order in which they were found. */
-    public List<Problem> warnings() {
-        return reading.problems().warnings();
-    }
-
-    /** Whether a type was missing that another processor may write in this compilation. */
-    public boolean isUnresolved() {
-        return reading.problems().isUnresolved();
     }
 
     private void refuseWhatHasNoTopics(TypeElement type, Site site) {
@@ -159,20 +135,8 @@ public final class TopicsReader {
     private Method method(ExecutableElement method, Site here) {
         var doc = reading.comment(method);
         var name = method.getSimpleName().toString();
-        return new Method(
-                name,
-                name,
-                Verb.POST,
-                "",
-                doc.text(),
-                List.of(event(method, here)),
-                TypeUse.of(new Type.Nothing()),
-                "",
-                List.of(),
-                List.of(),
-                false,
-                reading.elements().isDeprecated(method),
-                here.origin());
+        boolean isDeprecated = reading.elements().isDeprecated(method);
+        return Method.taking(event(method, here), name, doc.text(), isDeprecated, here.origin());
     }
 
     private Parameter event(ExecutableElement method, Site here) {
@@ -186,8 +150,6 @@ public final class TopicsReader {
         if (!reading.problems().isUnresolved() && (!isEvent || use.nullable())) {
             reading.refuse(at, SHAPE);
         }
-        var name = event.getSimpleName().toString();
-        return new Parameter(
-                name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), at.origin());
+        return Parameter.body(event.getSimpleName().toString(), use, at.origin());
     }
 }

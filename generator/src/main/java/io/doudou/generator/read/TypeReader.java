@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ElementKind;
@@ -64,7 +63,8 @@ final class TypeReader {
         }
         if (mirror instanceof TypeVariable variable
                 && site.arguments().containsKey(variable.asElement())) {
-            return merged(site.arguments().get(variable.asElement()), nullable, annotations, site);
+            var argument = site.arguments().get(variable.asElement());
+            return merged(argument, nullable, annotations, site);
         }
         var type = marked(type(mirror, annotations, site), annotations, site);
         if (nullable && type instanceof Type.Scalar scalar && scalar.primitive()) {
@@ -86,10 +86,7 @@ final class TypeReader {
 
     /** Applies the number format that annotations or the processor option select. */
     private Type marked(Type type, List<AnnotationMirror> annotations, Site site) {
-        boolean isQuoted =
-                longsAsText
-                        && type instanceof Type.Scalar scalar
-                        && scalar.kind() == ScalarKind.LONG;
+        boolean isQuoted = longsAsText && type.is(ScalarKind.LONG);
         var marked = isQuoted ? MarkedNumbers.QUOTED.in(type).orElse(type) : type;
         for (var form : MarkedNumbers.values()) {
             if (form.isSelectedBy(annotations)) {
@@ -111,7 +108,7 @@ final class TypeReader {
         return Annotations.name(annotation).equals("jakarta.validation.constraints.NotNull");
     }
 
-    /** Resolves a type variable and adds the annotations of this use. */
+    /** Adds the annotations of this use to a type argument. */
     private TypeUse merged(
             TypeUse argument, boolean nullable, List<AnnotationMirror> annotations, Site site) {
         var all = new ArrayList<>(argument.constraints());
@@ -130,12 +127,7 @@ final class TypeReader {
                     "an Optional can already be absent: write it"
                             + " without @Nullable and without a second Optional");
         }
-        var all =
-                Stream.concat(
-                                value.constraints().stream(),
-                                constraints.read(annotations, value.type(), site).stream())
-                        .distinct()
-                        .toList();
+        var all = merged(value, false, annotations, site).constraints();
         var limited = new TypeUse(value.type(), false, all);
         return new TypeUse(new Type.OptionalOf(limited, optional.holder()), true, List.of());
     }
@@ -152,10 +144,7 @@ final class TypeReader {
         if (value.type() instanceof Type.OptionalOf held) {
             return TypeUse.of(new Type.ChangeOf(optional(held, annotations, site)));
         }
-        var all = new ArrayList<>(value.constraints());
-        all.addAll(constraints.read(annotations, value.type(), site));
-        var limited = new TypeUse(value.type(), value.nullable(), all.stream().distinct().toList());
-        return TypeUse.of(new Type.ChangeOf(limited));
+        return TypeUse.of(new Type.ChangeOf(merged(value, false, annotations, site)));
     }
 
     private Type type(TypeMirror mirror, List<AnnotationMirror> annotations, Site site) {
@@ -257,9 +246,7 @@ final class TypeReader {
 
     private Type map(DeclaredType type, Site site) {
         var key = argument(type, 0, site);
-        boolean isText =
-                key.type() instanceof Type.Scalar scalar && scalar.kind() == ScalarKind.STRING;
-        if (!isText || key.nullable() || !key.constraints().isEmpty()) {
+        if (!key.type().is(ScalarKind.STRING) || key.nullable() || !key.constraints().isEmpty()) {
             problems.add(
                     site,
                     "the keys of a JSON object are plain texts: write Map<String, "

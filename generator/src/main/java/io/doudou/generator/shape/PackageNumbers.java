@@ -85,16 +85,14 @@ public final class PackageNumbers {
     private void move(Contract contract, Map<String, String> called, Set<String> together) {
         var own = new TreeMap<>(contract.lock().lines());
         var used = contract.marks().keySet();
-        contract.lock()
-                .lines()
-                .forEach(
-                        (name, of) -> {
-                            var shared = called.getOrDefault(name, name);
-                            if (used.contains(name) && together.contains(shared)) {
-                                own.remove(name);
-                                of.values().forEach(line -> move(contract, shared, line, called));
-                            }
-                        });
+        for (var message : contract.lock().lines().entrySet()) {
+            var name = message.getKey();
+            var shared = called.getOrDefault(name, name);
+            if (used.contains(name) && together.contains(shared)) {
+                own.remove(name);
+                message.getValue().values().forEach(line -> move(contract, shared, line, called));
+            }
+        }
         moved.add(new Contract(contract.name(), contract.shapes(), new NumberLock(own, called)));
     }
 

@@ -61,12 +61,9 @@ public final class Procedures {
     private static boolean hasChange(Service service, TypeUse use, Set<Type> seen) {
         return switch (use.type()) {
             case Type.ChangeOf _, Type.Anything _ -> true;
-            case Type.MapOf map -> hasChange(service, map.value(), seen);
-            case Type.OptionalOf optional -> hasChange(service, optional.value(), seen);
-            case Type.StreamOf stream -> hasChange(service, stream.element(), seen);
             case Type.Reference reference ->
                     seen.add(reference) && hasChange(service, service.declaration(reference), seen);
-            default -> use.element().filter(each -> hasChange(service, each, seen)).isPresent();
+            default -> use.contained().filter(each -> hasChange(service, each, seen)).isPresent();
         };
     }
 
@@ -81,12 +78,8 @@ public final class Procedures {
             case Declaration.ChoiceType choice ->
                     choice.discriminator().isEmpty()
                             || choice.shapes().stream()
-                                    .anyMatch(
-                                            each ->
-                                                    hasChange(
-                                                            service,
-                                                            TypeUse.of(each.type()),
-                                                            seen));
+                                    .map(each -> TypeUse.of(each.type()))
+                                    .anyMatch(each -> hasChange(service, each, seen));
             case Declaration.EnumType _ -> false;
         };
     }

@@ -41,12 +41,14 @@ public final class ShapesReader {
     private static final String FIELD_MASK = Shapes.WELL_KNOWN + "FieldMask";
 
     private final Service service;
+    private final List<Declaration.ChoiceType> choices;
     private final Set<String> taken = new HashSet<>();
     private final Map<String, String> wrappers = new HashMap<>();
     private final List<Message> around = new ArrayList<>();
 
     private ShapesReader(Service service) {
         this.service = service;
+        this.choices = service.declarations(Declaration.ChoiceType.class);
         service.declarations().forEach(declaration -> taken.add(declaration.name()));
     }
 
@@ -64,14 +66,10 @@ public final class ShapesReader {
     /** Derives the descriptors for a topic interface. */
     public static Shapes read(Topics topics) {
         var reader = new ShapesReader(topics.contract());
-        var list =
-                topics.list().stream()
-                        .map(
-                                topic ->
-                                        new Shapes.Topic(
-                                                topic.name(),
-                                                reader.whole(body(topic.event().use()))))
-                        .toList();
+        var list = new ArrayList<Shapes.Topic>();
+        for (var topic : topics.list()) {
+            list.add(new Shapes.Topic(topic.name(), reader.whole(body(topic.event().use()))));
+        }
         return reader.shapes(List.of(), list);
     }
 
@@ -156,31 +154,17 @@ public final class ShapesReader {
 
     private boolean isOneof(Declaration.ChoiceType choice) {
         return choice.shapes().stream()
-                .map(shape -> (Declaration.RecordType) service.declaration(shape.type()))
-                .allMatch(
-                        record ->
-                                record.components().size() == 1
-                                        && record.components().getFirst().wire().isFromProto());
+                .map(shape -> service.record(shape.type()).components())
+                .allMatch(all -> all.size() == 1 && all.getFirst().wire().isFromProto());
     }
 
     private Component component(Declaration.Shape shape) {
-        var record = (Declaration.RecordType) service.declaration(shape.type());
-        return record.components().getFirst();
+        return service.record(shape.type()).components().getFirst();
     }
 
     /** Whether a record only wraps one field of a oneof. */
     private boolean isCase(Declaration.RecordType record) {
-        return service.declarations().stream()
-                .anyMatch(
-                        each ->
-                                each instanceof Declaration.ChoiceType choice
-                                        && isOneof(choice)
-                                        && choice.shapes().stream()
-                                                .anyMatch(
-                                                        shape ->
-                                                                shape.type()
-                                                                        .name()
-                                                                        .equals(record.name())));
+        return choices.stream().anyMatch(choice -> choice.permits(record) && isOneof(choice));
     }
 
     private static Message choice(Declaration.ChoiceType choice, Form form, List<Field> fields) {
@@ -326,24 +310,14 @@ public final class ShapesReader {
             number = numberOf((Type.ChoiceRef) use.value().type());
         }
         var kind = single.kind();
-        fields.add(
-                new Field(
-                        number, name, count, kind, single.type(), wire.isFromProto(), doc, origin));
+        boolean isFixed = wire.isFromProto();
+        fields.add(new Field(number, name, count, kind, single.type(), isFixed, doc, origin));
     }
 
     /** {@code FieldMask}, the only well-known type that is a list in Java. */
     private Field fieldMask(int number, String name, String doc, Origin origin) {
         if (taken.add(FIELD_MASK)) {
-            var paths =
-                    new Field(
-                            1,
-                            "paths",
-                            Cardinality.MANY,
-                            FieldKind.STRING,
-                            "",
-                            true,
-                            "",
-                            Origin.NONE);
+            var paths = onlyField("paths", Cardinality.MANY, FieldKind.STRING);
             around.add(message(FIELD_MASK, Form.VALUE, List.of(paths)));
         }
         return new Field(
@@ -359,8 +333,7 @@ public final class ShapesReader {
 
     /** The smallest number of a oneof's fields. */
     private int numberOf(Type.ChoiceRef reference) {
-        var choice = (Declaration.ChoiceType) service.declaration(reference);
-        return choice.shapes().stream()
+        return service.choice(reference).shapes().stream()
                 .mapToInt(shape -> component(shape).wire().number())
                 .min()
                 .orElseThrow();
@@ -431,7 +404,12 @@ public final class ShapesReader {
                     case "google.protobuf.UInt64Value" -> FieldKind.UINT64;
                     default -> type(type).kind();
                 };
-        return new Field(1, "value", Cardinality.ONE, kind, "", true, "", Origin.NONE);
+        return onlyField("value", Cardinality.ONE, kind);
+    }
+
+    /** The field of a well-known type that has just one. */
+    private static Field onlyField(String name, Cardinality count, FieldKind kind) {
+        return new Field(1, name, count, kind, "", true, "", Origin.NONE);
     }
 
     private static Single type(Type type) {

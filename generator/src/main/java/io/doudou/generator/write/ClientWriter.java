@@ -13,7 +13,6 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
-import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.shape.Procedures;
 
 import java.util.ArrayList;
@@ -179,7 +178,7 @@ final class ClientWriter {
                             bodyType(parameter),
                             parameter.wireName(),
                             names.codec(CodecNames.body(use)),
-                            orNull(use, value));
+                            Optionals.orNull(use, value));
             case CONTENT ->
                     CodeBlock.of(
                             ".content($S, $L)", parameter.hints().mediaTypes().getFirst(), value);
@@ -187,7 +186,9 @@ final class ClientWriter {
                     FlatValues.isMany(use)
                             ? CodeBlock.of(".files($S, $L)", parameter.wireName(), value)
                             : CodeBlock.of(
-                                    ".file($S, $L)", parameter.wireName(), orNull(use, value));
+                                    ".file($S, $L)",
+                                    parameter.wireName(),
+                                    Optionals.orNull(use, value));
             case PATH, QUERY, FORM, HEADER, COOKIE -> text(parameter, value, absent);
         };
     }
@@ -203,7 +204,7 @@ final class ClientWriter {
                     place,
                     parameter.wireName(),
                     names.codec(CodecNames.body(use)),
-                    orNull(use, value));
+                    Optionals.orNull(use, value));
         }
         if (!separator.isEmpty()) {
             return CodeBlock.of(
@@ -237,12 +238,6 @@ final class ClientWriter {
                 .orElse(CodeBlock.of(""));
     }
 
-    private static CodeBlock orNull(TypeUse use, CodeBlock value) {
-        return use.type() instanceof Type.OptionalOf optional
-                ? Optionals.orNull(optional, value)
-                : value;
-    }
-
     private CodeBlock result(Method method, CodeBlock client, String call) {
         if (method.givesContent()) {
             var way = RawBody.method(method.result());
@@ -254,12 +249,7 @@ final class ClientWriter {
             var form = method.success().form().name().toLowerCase(Locale.ROOT);
             return method.result().type() instanceof Type.Nothing
                     ? CodeBlock.of("return $L.$L($L)", client, form, call)
-                    : CodeBlock.of(
-                            "return $L.$L($L, $L)",
-                            client,
-                            form,
-                            call,
-                            names.codec(CodecNames.result(method.result())));
+                    : CodeBlock.of("return $L.$L($L, $L)", client, form, call, names.codec(method));
         }
         return switch (method.result().type()) {
             case Type.Nothing _ -> CodeBlock.of("$L.none($L)", client, call);
@@ -273,7 +263,7 @@ final class ClientWriter {
                                     : names.witness(types.boxed(method.result())),
                             method.givesStream() ? "items" : "json",
                             call,
-                            names.codec(CodecNames.result(method.result())));
+                            names.codec(method));
         };
     }
 }

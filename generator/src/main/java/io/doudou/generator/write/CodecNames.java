@@ -4,6 +4,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
@@ -95,6 +96,11 @@ final class CodecNames {
         return CodeBlock.of("$T.$L", pieces.owner(of(use)), constant(use));
     }
 
+    /** As above, for the result of a method. */
+    CodeBlock codec(Method method) {
+        return codec(result(method.result()));
+    }
+
     /** A reference to the {@code Scalar} of an enum, for use in another class. */
     CodeBlock codec(Type.EnumRef type) {
         return CodeBlock.of("$T.$L", pieces.owner(of(type)), scalar(type));
@@ -134,8 +140,7 @@ final class CodecNames {
         if (use.type() instanceof Type.StreamOf stream) {
             return body(stream.element());
         }
-        var value = use.value();
-        return new TypeUse(value.type(), false, value.constraints());
+        return use.present();
     }
 
     /** The type for writing a result or a stream element; its constraints are not validated. */

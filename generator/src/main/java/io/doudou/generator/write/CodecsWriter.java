@@ -15,7 +15,6 @@ import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -134,18 +133,16 @@ final class CodecsWriter {
     /** The {@code Scalar} constants of the enums, by enum name. */
     private Map<String, FieldSpec> scalars() {
         var fields = new LinkedHashMap<String, FieldSpec>();
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.EnumType enumType) {
-                var name = JavaTypes.className(enumType.javaName());
-                var type = ParameterizedTypeName.get(ModuleClasses.SCALAR, name);
-                var reference = new Type.EnumRef(enumType.name());
-                var constant = names.scalar(reference);
-                fields.put(
-                        names.of(reference),
-                        FieldSpec.builder(type, constant, Modifier.STATIC, Modifier.FINAL)
-                                .initializer(enumScalar(enumType, name))
-                                .build());
-            }
+        for (var enumType : service.declarations(Declaration.EnumType.class)) {
+            var name = JavaTypes.className(enumType.javaName());
+            var type = ParameterizedTypeName.get(ModuleClasses.SCALAR, name);
+            var reference = new Type.EnumRef(enumType.name());
+            var constant = names.scalar(reference);
+            fields.put(
+                    names.of(reference),
+                    FieldSpec.builder(type, constant, Modifier.STATIC, Modifier.FINAL)
+                            .initializer(enumScalar(enumType, name))
+                            .build());
         }
         return fields;
     }
@@ -174,30 +171,30 @@ final class CodecsWriter {
     /** The field tables of the serialized records, by record name. */
     private Map<String, FieldSpec> fieldNames(Set<String> methods) {
         var fields = new LinkedHashMap<String, FieldSpec>();
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.RecordType record
-                    && methods.contains(names.of(new Type.RecordRef(record.name())))) {
-                var value = CodeBlock.builder().add("$T.none()", ModuleClasses.JSON_FIELDS);
-                var cases = new OneofCases(service, record);
-                for (var each : record.components()) {
-                    value.add(each.hints().isSpread() ? rest(record, each) : fieldName(each))
-                            .add(cases.of(each));
-                }
-                if (service.options().strict() || record.closed()) {
-                    value.add(".closed($L)", discriminators(record));
-                }
-                if (!record.members().equals(Declaration.RecordType.ANY_COUNT)) {
-                    value.add(".counted($L, $L)", record.members().min(), record.members().max());
-                }
-                fields.put(
-                        names.of(new Type.RecordRef(record.name())),
-                        Constants.field(
-                                ModuleClasses.JSON_FIELDS,
-                                names.fields(record.name()),
-                                value.build()));
+        for (var record : service.declarations(Declaration.RecordType.class)) {
+            var name = names.of(new Type.RecordRef(record.name()));
+            if (methods.contains(name)) {
+                fields.put(name, fieldTable(record));
             }
         }
         return fields;
+    }
+
+    private FieldSpec fieldTable(Declaration.RecordType record) {
+        var value = CodeBlock.builder().add("$T.none()", ModuleClasses.JSON_FIELDS);
+        var cases = new OneofCases(service, record);
+        for (var each : record.components()) {
+            value.add(each.hints().isSpread() ? rest(record, each) : fieldName(each))
+                    .add(cases.of(each));
+        }
+        if (service.options().strict() || record.closed()) {
+            value.add(".closed($L)", discriminators(record));
+        }
+        if (!record.members().equals(Declaration.RecordType.ANY_COUNT)) {
+            value.add(".counted($L, $L)", record.members().min(), record.members().max());
+        }
+        return Constants.field(
+                ModuleClasses.JSON_FIELDS, names.fields(record.name()), value.build());
     }
 
     private CodeBlock rest(Declaration.RecordType record, Component component) {
@@ -209,15 +206,12 @@ final class CodecsWriter {
 
     /** The discriminator members that a record has as part of sealed interfaces. */
     private CodeBlock discriminators(Declaration.RecordType record) {
-        var names = new LinkedHashSet<String>();
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.ChoiceType choice
-                    && choice.shapes().stream()
-                            .anyMatch(shape -> shape.type().name().equals(record.name()))) {
-                names.add(choice.discriminator());
-            }
-        }
-        return JavaTypes.literals(names.stream().filter(name -> !name.isEmpty()));
+        return JavaTypes.literals(
+                service.declarations(Declaration.ChoiceType.class).stream()
+                        .filter(choice -> choice.permits(record))
+                        .map(Declaration.ChoiceType::discriminator)
+                        .filter(name -> !name.isEmpty())
+                        .distinct());
     }
 
     private static CodeBlock fieldName(Component component) {

@@ -4,7 +4,6 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
@@ -64,16 +63,13 @@ final class DaoWriter {
                         .addMethod(writeRow())
                         .addMethod(key())
                         .addMethod(writeKey());
-        generated().ifPresent(column -> type.addMethod(hasKey(column)).addMethod(withKey(column)));
+        column(Trait.GENERATED)
+                .ifPresent(column -> type.addMethod(hasKey(column)).addMethod(withKey(column)));
         column(Trait.VERSION).ifPresent(column -> type.addMethod(withNextVersion(column)));
         if (key.size() > 1) {
             type.addType(keyRecord());
         }
         return type.build();
-    }
-
-    private Optional<Table.Column> generated() {
-        return column(Trait.GENERATED);
     }
 
     private Optional<Table.Column> column(Trait trait) {
@@ -87,13 +83,8 @@ final class DaoWriter {
     private FieldSpec column(Table.Column column) {
         var type =
                 ParameterizedTypeName.get(ModuleClasses.COLUMN, types.boxed(column.use().value()));
-        var value =
-                CodeBlock.builder()
-                        .add(
-                                "$T.of($S, $L)",
-                                ModuleClasses.COLUMN,
-                                column.name(),
-                                columnType(column));
+        var value = CodeBlock.builder();
+        value.add("$T.of($S, $L)", ModuleClasses.COLUMN, column.name(), columnType(column));
         // In the order of the enum, so that the text is always the same.
         for (var trait : Trait.values()) {
             if (column.is(trait)) {
@@ -127,24 +118,17 @@ final class DaoWriter {
     private CodeBlock columnType(Table.Column column) {
         var use = column.use();
         var value = use.value();
+        var factory = ModuleClasses.COLUMN_TYPES;
         return switch (value.type()) {
-            case Type.Scalar scalar ->
-                    scalar.kind() == ScalarKind.STRING && !isText(column.sql().type())
-                            ? CodeBlock.of(
-                                    "$T.text($S)", ModuleClasses.COLUMN_TYPES, column.sql().type())
-                            : CodeBlock.of(
-                                    "$T.$L", ModuleClasses.COLUMN_TYPES, scalar.kind().name());
-            case Type.EnumRef _ ->
-                    CodeBlock.of(
-                            "$T.ofEnum($T.class)", ModuleClasses.COLUMN_TYPES, types.of(value));
+            case Type.Scalar scalar when hasConstantType(column) ->
+                    CodeBlock.of("$T.$L", factory, scalar.kind().name());
+            case Type.Scalar _ -> CodeBlock.of("$T.text($S)", factory, column.sql().type());
+            case Type.EnumRef _ -> CodeBlock.of("$T.ofEnum($T.class)", factory, types.of(value));
             default -> {
                 var type = types.boxed(value);
                 var raw = type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
-                yield CodeBlock.of(
-                        "$T.json($T.class, $L)",
-                        ModuleClasses.COLUMN_TYPES,
-                        raw,
-                        names.codec(CodecNames.body(use)));
+                var codec = names.codec(CodecNames.body(use));
+                yield CodeBlock.of("$T.json($T.class, $L)", factory, raw, codec);
             }
         };
     }
@@ -264,16 +248,11 @@ final class DaoWriter {
                 case Table.Embedded embedded -> addCells(method, value, embedded.parts());
                 case Table.Column column ->
                         method.addStatement(
-                                "cells.set($L, $L)", column.constant(), plain(column, value));
+                                "cells.set($L, $L)",
+                                column.constant(),
+                                Optionals.orNull(column.use(), value));
             }
         }
-    }
-
-    /** The value or null. */
-    private static CodeBlock plain(Table.Column column, CodeBlock value) {
-        return column.use().type() instanceof Type.OptionalOf optional
-                ? Optionals.orNull(optional, value)
-                : value;
     }
 
     private MethodSpec key() {
@@ -304,26 +283,18 @@ final class DaoWriter {
     }
 
     private TypeSpec keyRecord() {
-        var components =
-                key.stream()
-                        .map(
-                                column ->
-                                        ParameterSpec.builder(
-                                                        types.of(column.use()), column.component())
-                                                .build())
-                        .toList();
+        var constructor = MethodSpec.constructorBuilder();
+        key.forEach(column -> constructor.addParameter(types.of(column.use()), column.component()));
         return TypeSpec.recordBuilder("Key")
                 .addModifiers(Modifier.PUBLIC)
                 .addJavadoc("The composite primary key of {@code $L}.\n", table.name())
-                .recordConstructor(
-                        MethodSpec.constructorBuilder().addParameters(components).build())
+                .recordConstructor(constructor.build())
                 .build();
     }
 
     private MethodSpec hasKey(Table.Column column) {
         var value = path(column);
-        boolean isPrimitive =
-                column.use().type() instanceof Type.Scalar scalar && scalar.primitive();
+        boolean isPrimitive = column.use().type().isPrimitive();
         return override("hasKey", TypeName.BOOLEAN)
                 .addParameter(record, "row")
                 .addStatement(
@@ -332,15 +303,12 @@ final class DaoWriter {
     }
 
     private MethodSpec withKey(Table.Column generated) {
+        var value = CodeBlock.of("generatedKey.get($L)", generated.constant());
         return override("withKey", record)
                 .addParameter(record, "row")
                 .addParameter(ModuleClasses.ROW, "generatedKey")
                 .addException(SQLException.class)
-                .addStatement(
-                        "return $L",
-                        replaced(
-                                generated,
-                                CodeBlock.of("generatedKey.get($L)", generated.constant())))
+                .addStatement("return $L", replaced(generated, value))
                 .build();
     }
 

@@ -71,13 +71,10 @@ final class FlatValues {
         return CodeBlock.of("$L.toArray($T[]::new)", list, types.of(array.element()));
     }
 
-    private static CodeBlock list(Type.ArrayOf array, CodeBlock value) {
-        return isPrimitive(array)
+    /** Converts an array to a list. */
+    static CodeBlock list(Type.ArrayOf array, CodeBlock value) {
+        return array.element().type().isPrimitive()
                 ? CodeBlock.of("$T.boxed($L)", ModuleClasses.PRIMITIVE_ARRAYS, value)
                 : CodeBlock.of("$T.asList($L)", Arrays.class, value);
-    }
-
-    private static boolean isPrimitive(Type.ArrayOf array) {
-        return array.element().type() instanceof Type.Scalar scalar && scalar.primitive();
     }
 }

@@ -75,12 +75,8 @@ final class InputCode {
         var code = CodeBlock.builder();
         if (service.options().strict()) {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
-            var names =
-                    JavaTypes.literals(
-                            leaves.map(
-                                    leaf ->
-                                            leaf.wireName()
-                                                    + (leaf.hints().isSpread() ? "[" : "")));
+            var keys = leaves.map(leaf -> leaf.wireName() + (leaf.hints().isSpread() ? "[" : ""));
+            var names = JavaTypes.literals(keys);
             code.addStatement("input.checkQuery($L)", names);
             if (method.consumes() == Content.FORM || method.consumes() == Content.MULTIPART) {
                 code.addStatement("input.checkForm($L)", names);
@@ -339,7 +335,7 @@ final class InputCode {
                     check.holds().toString().contains(" && ") && !exempt.isEmpty()
                             ? CodeBlock.of("$L($L)", exempt, check.holds())
                             : CodeBlock.of("$L$L", exempt, check.holds());
-            code.addStatement("input.check($S, $L, $S)", parameter.wireName(), holds, check.rule());
+            code.add(check(parameter, holds, check.rule()));
         }
         for (var component : parameter.components()) {
             var part = CodeBlock.of("$L.$L()", made, component.name());
@@ -410,7 +406,6 @@ final class InputCode {
     }
 
     private Declaration.RecordType record(Parameter parameter) {
-        var reference = (Type.RecordRef) parameter.use().value().type();
-        return (Declaration.RecordType) service.declaration(reference);
+        return service.record((Type.RecordRef) parameter.use().value().type());
     }
 }

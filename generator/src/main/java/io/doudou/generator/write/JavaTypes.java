@@ -72,8 +72,7 @@ final class JavaTypes {
 
     /** The return type of a method, including a wrapper for status and headers. */
     TypeName ofResult(Method method) {
-        var value = boxed(method.result());
-        var held = value.equals(TypeName.VOID.box()) ? ClassName.get(Void.class) : value;
+        var held = boxed(method.result());
         return switch (method.success().form()) {
             case PLAIN -> of(method.result());
             case CREATED -> ParameterizedTypeName.get(ModuleClasses.CREATED, held);

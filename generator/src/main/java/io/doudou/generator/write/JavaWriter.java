@@ -21,6 +21,11 @@ public final class JavaWriter {
     public static final JavaName GENERATED =
             new JavaName("javax.annotation.processing", List.of("Generated"));
 
+    static final AnnotationSpec ALLOW_DEPRECATED =
+            AnnotationSpec.builder(SuppressWarnings.class)
+                    .addMember("value", "{$S, $S}", "deprecation", "removal")
+                    .build();
+
     private static final String WRITER = "io.doudou.generator";
 
     private final Service service;
@@ -122,10 +127,7 @@ public final class JavaWriter {
                             .build());
         }
         if (service.profile().deprecated()) {
-            marked.addAnnotation(
-                    AnnotationSpec.builder(SuppressWarnings.class)
-                            .addMember("value", "{$S, $S}", "deprecation", "removal")
-                            .build());
+            marked.addAnnotation(ALLOW_DEPRECATED);
         }
         // Values may be null until they are validated, which a null checker cannot follow.
         marked.addAnnotation(ModuleClasses.NULL_UNMARKED);

@@ -160,27 +160,20 @@ sealed interface Json {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
-            boolean isPlain = character >= ' ' && character != '"' && character != '\\';
-            if (isPlain && !Character.isSurrogate(character)) {
-                out.append(character);
-            } else {
-                out.append(escaped(character));
+            switch (character) {
+                case '"', '\\' -> out.append('\\').append(character);
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
+                default -> {
+                    if (character < ' ' || Character.isSurrogate(character)) {
+                        out.append(String.format("\\u%04x", (int) character));
+                    } else {
+                        out.append(character);
+                    }
+                }
             }
         }
         out.append('"');
-    }
-
-    private static String escaped(char character) {
-        return switch (character) {
-            case '"' -> "\\\"";
-            case '\\' -> "\\\\";
-            case '\n' -> "\\n";
-            case '\r' -> "\\r";
-            case '\t' -> "\\t";
-            default ->
-                    character < ' ' || Character.isSurrogate(character)
-                            ? String.format("\\u%04x", (int) character)
-                            : String.valueOf(character);
-        };
     }
 }

@@ -1,8 +1,9 @@
 package io.doudou.generator.write;
 
+import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Service;
-import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ final class Keys {
         var parameters =
                 service.methods().stream()
                         .flatMap(method -> method.parameters().stream())
-                        .map(parameter -> parameter.use());
+                        .map(Parameter::use);
         var parts = service.declarations().stream().flatMap(Keys::uses);
         return Stream.concat(parameters, parts).anyMatch(Keys::areIn);
     }
@@ -33,13 +34,7 @@ final class Keys {
     }
 
     private static boolean areIn(TypeUse use) {
-        return use.constraints().stream().anyMatch(constraint -> constraint.hasKey())
-                || switch (use.type()) {
-                    case Type.OptionalOf optional -> areIn(optional.value());
-                    case Type.ChangeOf change -> areIn(change.value());
-                    case Type.MapOf map -> areIn(map.value());
-                    case Type.StreamOf stream -> areIn(stream.element());
-                    default -> use.element().filter(Keys::areIn).isPresent();
-                };
+        return use.constraints().stream().anyMatch(Constraint::hasKey)
+                || use.contained().filter(Keys::areIn).isPresent();
     }
 }

@@ -224,7 +224,8 @@ public final class OpenApiWriter {
                                     .put("content", streams(stream)));
             default -> {
                 var success = method.success();
-                var result = success.isEmptyWhenAbsent() ? present(method) : method.result();
+                var result =
+                        success.isEmptyWhenAbsent() ? method.result().present() : method.result();
                 responses.put(
                         success.isEmptyWhenAbsent() ? "200" : status(method, "200"),
                         described(method.resultDoc(), "The result.")
@@ -254,13 +255,8 @@ public final class OpenApiWriter {
     }
 
     private boolean isFromFile(Type.Reference message) {
-        return service.declarations().stream()
-                .anyMatch(
-                        each ->
-                                each instanceof Declaration.RecordType record
-                                        && record.name().equals(message.name())
-                                        && record.components().stream()
-                                                .anyMatch(field -> field.wire().isFromProto()));
+        return service.declaration(message) instanceof Declaration.RecordType record
+                && record.components().stream().anyMatch(field -> field.wire().isFromProto());
     }
 
     private static Json.Members inFile(Type.Reference message) {
@@ -271,11 +267,6 @@ public final class OpenApiWriter {
                         "The message "
                                 + message.name()
                                 + " of the .proto file, in protobuf's JSON mapping.");
-    }
-
-    private static TypeUse present(Method method) {
-        var value = method.result().value();
-        return new TypeUse(value.type(), false, value.constraints());
     }
 
     private static String status(Method method, String usual) {

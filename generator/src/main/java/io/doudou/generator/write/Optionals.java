@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 
 import io.doudou.generator.model.Type;
+import io.doudou.generator.model.TypeUse;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -42,6 +43,11 @@ final class Optionals {
         return optional.holder() == Type.OptionalOf.Holder.OPTIONAL
                 ? CodeBlock.of("$L.orElse(null)", value)
                 : CodeBlock.of("$L.isPresent() ? $L : null", value, get(optional, value));
+    }
+
+    /** The value or null, whether or not the type is an optional. */
+    static CodeBlock orNull(TypeUse use, CodeBlock value) {
+        return use.type() instanceof Type.OptionalOf optional ? orNull(optional, value) : value;
     }
 
     static ClassName className(Type.OptionalOf optional) {

@@ -75,10 +75,9 @@ final class ReadCode {
     private CodeBlock none(Type type) {
         boolean isText =
                 !type.isScalar()
-                        || (type instanceof Type.Scalar scalar
-                                && (scalar.kind() == ScalarKind.STRING
-                                        || scalar.kind() == ScalarKind.CHAR
-                                        || scalar.kind() == ScalarKind.BYTES));
+                        || type.is(ScalarKind.STRING)
+                        || type.is(ScalarKind.CHAR)
+                        || type.is(ScalarKind.BYTES);
         return CodeBlock.of(
                 service.options().tolerant() && !isText ? "in.takeNone()" : "in.takeNull()");
     }
@@ -190,11 +189,11 @@ final class ReadCode {
                         .addParameter(ModuleClasses.JSON_READER, "in");
         boolean isDeclared = !use.nullable() && use.constraints().isEmpty();
         if (isDeclared && use.type() instanceof Type.RecordRef ref) {
+            var invariants = new InvariantCode(limits);
             method.addCode(
-                    new ReadRecord(this, types, names, record(ref), new InvariantCode(limits))
-                            .body());
+                    new ReadRecord(this, types, names, service.record(ref), invariants).body());
         } else if (isDeclared && use.type() instanceof Type.ChoiceRef ref) {
-            method.addCode(choice((Declaration.ChoiceType) service.declaration(ref)));
+            method.addCode(choice(service.choice(ref)));
         } else if (use.value().constraints().isEmpty()) {
             method.addStatement("return $L", value(use));
         } else {
@@ -203,10 +202,6 @@ final class ReadCode {
                     .addStatement("return value");
         }
         return method.build();
-    }
-
-    private Declaration.RecordType record(Type.RecordRef ref) {
-        return (Declaration.RecordType) service.declaration(ref);
     }
 
     /** An expression that adds one member to the {@code @OtherMembers} map. */

@@ -122,11 +122,16 @@ final class ReadRecord {
         if (!checks.isEmpty()) {
             return code.add(checked(constructor)).build();
         }
-        if (!record.checked()) {
-            return code.addStatement("return $L", constructor).build();
-        }
-        return code.beginControlFlow("try")
-                .addStatement("return $L", constructor)
+        var statement = CodeBlock.of("return $L", constructor);
+        return (record.checked() ? code.add(guarded(statement)) : code.addStatement(statement))
+                .build();
+    }
+
+    /** A statement that calls the constructor, and reports the values that it rejects. */
+    private static CodeBlock guarded(CodeBlock statement) {
+        return CodeBlock.builder()
+                .beginControlFlow("try")
+                .addStatement(statement)
                 .nextControlFlow("catch ($T rejected)", IllegalArgumentException.class)
                 .addStatement("object.rejected(rejected)")
                 .addStatement("return null")
@@ -139,13 +144,7 @@ final class ReadRecord {
         var code = CodeBlock.builder();
         var type = types.of(new Type.RecordRef(record.name()));
         if (record.checked()) {
-            code.addStatement("$T made", type)
-                    .beginControlFlow("try")
-                    .addStatement("made = $L", constructor)
-                    .nextControlFlow("catch ($T rejected)", IllegalArgumentException.class)
-                    .addStatement("object.rejected(rejected)")
-                    .addStatement("return null")
-                    .endControlFlow();
+            code.addStatement("$T made", type).add(guarded(CodeBlock.of("made = $L", constructor)));
         } else {
             code.addStatement("var made = $L", constructor);
         }

@@ -57,7 +57,7 @@ final class RequestWriter {
     private Stream<Json.Members> parameters(Parameter parameter, boolean isWholeRequired) {
         boolean isRequired = isWholeRequired && parameter.required();
         if (parameter.components().isEmpty()) {
-            return Stream.of(parameter(parameter, isRequired, value(parameter)));
+            return Stream.of(parameter(parameter, isRequired, value(parameter, "")));
         }
         if (isAllOrNothing(parameter)) {
             return Stream.of(spread(parameter));
@@ -109,14 +109,14 @@ final class RequestWriter {
         };
     }
 
-    private Json.Members value(Parameter parameter) {
-        var schema = schemas.ofParameter(parameter.use(), "");
+    private Json.Members value(Parameter parameter, String doc) {
+        var schema = schemas.ofParameter(parameter.use(), doc);
         return schemas.hinted(schema, parameter.use(), parameter.hints());
     }
 
     private Json.Members jsonBody(Parameter body, List<String> types) {
         var content = Json.object();
-        types.forEach(type -> content.put(type, Json.object().put("schema", value(body))));
+        types.forEach(type -> content.put(type, Json.object().put("schema", value(body, ""))));
         return Json.object().putText("description", body.doc()).put("content", content);
     }
 
@@ -148,12 +148,7 @@ final class RequestWriter {
         var properties = Json.object();
         for (var leaf : leaves) {
             var parameter = leaf.parameter();
-            properties.put(
-                    parameter.wireName(),
-                    schemas.hinted(
-                            schemas.ofParameter(parameter.use(), parameter.doc()),
-                            parameter.use(),
-                            parameter.hints()));
+            properties.put(parameter.wireName(), value(parameter, parameter.doc()));
         }
         var required =
                 leaves.stream()

@@ -1,6 +1,5 @@
 package io.doudou.generator.write;
 
-import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -8,7 +7,6 @@ import com.palantir.javapoet.TypeSpec;
 
 import io.doudou.generator.model.Callers;
 import io.doudou.generator.model.Content;
-import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Notes;
 import io.doudou.generator.model.Service;
@@ -49,10 +47,7 @@ final class RoutesWriter {
 
     private TypeSpec whole() {
         var handlers = service.methods().stream().map(this::handler).toList();
-        return TypeSpec.classBuilder(types.generated("Routes"))
-                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
-                .addJavadoc("Serves {@link $T}: a route for each of its methods.\n", contract)
-                .addFields(constants.fields())
+        return outline()
                 .addField(contract, "service", Modifier.PRIVATE, Modifier.FINAL)
                 .addMethod(constructor())
                 .addMethod(routes())
@@ -71,19 +66,20 @@ final class RoutesWriter {
             of.addStatement("all = new $T(service).addTo(all)", piece);
             pieces.add(piece(piece, methods.subList(i, Math.min(i + METHODS_MAX, methods.size()))));
         }
-        return TypeSpec.classBuilder(name)
-                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
-                .addJavadoc("Serves {@link $T}: a route for each of its methods.\n", contract)
-                .addFields(constants.fields())
+        of.addStatement(Keys.areIn(service) ? "return all.translated()" : "return all");
+        return outline()
                 .addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build())
-                .addMethod(
-                        of.addStatement(
-                                        Keys.areIn(service)
-                                                ? "return all.translated()"
-                                                : "return all")
-                                .build())
+                .addMethod(of.build())
                 .addTypes(pieces)
                 .build();
+    }
+
+    /** Call this after the handlers are written, because they add the constants. */
+    private TypeSpec.Builder outline() {
+        return TypeSpec.classBuilder(types.generated("Routes"))
+                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
+                .addJavadoc("Serves {@link $T}: a route for each of its methods.\n", contract)
+                .addFields(constants.fields());
     }
 
     private TypeSpec piece(ClassName name, List<Method> methods) {
@@ -214,10 +210,7 @@ final class RoutesWriter {
                         .returns(ModuleClasses.RESPONSE)
                         .addParameter(ModuleClasses.REQUEST, "request");
         if (method.deprecated()) {
-            code.addAnnotation(
-                    AnnotationSpec.builder(SuppressWarnings.class)
-                            .addMember("value", "{$S, $S}", "deprecation", "removal")
-                            .build());
+            code.addAnnotation(JavaWriter.ALLOW_DEPRECATED);
         }
         method.thrown().forEach(type -> code.addException(JavaTypes.className(type)));
         var input = new InputCode(service, names, new Limits(constants));
@@ -227,82 +220,68 @@ final class RoutesWriter {
     }
 
     private CodeBlock response(Method method, CodeBlock call) {
-        var code = CodeBlock.builder();
         var success = method.success();
+        var response = ModuleClasses.RESPONSE;
         if (method.givesContent()) {
             var result =
                     CodeBlock.of(
                             success.form() == Success.Form.PLAIN
                                     ? "$T.content($S, $L)"
                                     : "$T.content(request, $S, $L)",
-                            ModuleClasses.RESPONSE,
+                            response,
                             method.notes().mediaType(),
                             call);
             return success.status() == 0
-                    ? code.addStatement("return $L", result).build()
-                    : code.addStatement("return $L.withStatus($L)", result, success.status())
-                            .build();
+                    ? statement("return $L", result)
+                    : statement("return $L.withStatus($L)", result, success.status());
         }
         boolean isNothing = method.result().type() instanceof Type.Nothing;
         if (success.form() != Success.Form.PLAIN) {
             var form = success.form().name().toLowerCase(Locale.ROOT);
             return isNothing
-                    ? code.addStatement(
-                                    "return $T.$L(request, $L)", ModuleClasses.RESPONSE, form, call)
-                            .build()
+                    ? statement("return $T.$L(request, $L)", response, form, call)
                     : response(form, method, call);
         }
-        if (success.status() != 0 && isNothing) {
-            return code.addStatement("$L", call)
-                    .addStatement(
-                            "return $T.of($L)$L",
-                            ModuleClasses.RESPONSE,
-                            success.status(),
-                            typed(method))
+        if (isNothing) {
+            var empty = success.status() == 0 ? "noContent()" : "of(" + success.status() + ")";
+            return CodeBlock.builder()
+                    .addStatement(call)
+                    .addStatement("return $T.$L$L", response, empty, typed(method))
                     .build();
         }
         if (success.isEmptyWhenAbsent()) {
             return response("jsonIfPresent", method, call);
         }
         if (success.status() != 0) {
-            return code.addStatement(
-                            "return $T.$L$L$L, $L).withStatus($L)$L",
-                            ModuleClasses.RESPONSE,
-                            method.givesXml() ? "jsonOrXml" : "json",
-                            request(method),
-                            codec(method),
-                            call,
-                            success.status(),
-                            typed(method))
-                    .build();
+            return statement(
+                    "return $T.$L$L$L, $L).withStatus($L)$L",
+                    response,
+                    method.givesXml() ? "jsonOrXml" : "json",
+                    request(method),
+                    names.codec(method),
+                    call,
+                    success.status(),
+                    typed(method));
         }
-        switch (method.result().type()) {
-            case Type.Nothing _ ->
-                    code.addStatement("$L", call)
-                            .addStatement(
-                                    "return $T.noContent()$L",
-                                    ModuleClasses.RESPONSE,
-                                    typed(method));
-            case Type.Download _ ->
-                    code.addStatement("return $T.download($L)", ModuleClasses.RESPONSE, call);
-            case Type.StreamOf _ -> code.add(response("items", method, call));
-            default -> code.add(response("json", method, call));
-        }
-        return code.build();
+        return method.result().type() instanceof Type.Download
+                ? statement("return $T.download($L)", response, call)
+                : response(method.givesStream() ? "items" : "json", method, call);
     }
 
     private CodeBlock response(String form, Method method, CodeBlock call) {
-        return CodeBlock.builder()
-                .addStatement(
-                        "return $T.$L$L$L$L, $L)$L",
-                        ModuleClasses.RESPONSE,
-                        names.witness(types.boxed(method.result())),
-                        method.givesXml() ? "jsonOrXml" : form,
-                        request(method),
-                        codec(method),
-                        call,
-                        typed(method))
-                .build();
+        return statement(
+                "return $T.$L$L$L$L, $L)$L",
+                ModuleClasses.RESPONSE,
+                names.witness(types.boxed(method.result())),
+                method.givesXml() ? "jsonOrXml" : form,
+                request(method),
+                names.codec(method),
+                call,
+                typed(method));
+    }
+
+    private static CodeBlock statement(String format, Object... arguments) {
+        return CodeBlock.builder().addStatement(format, arguments).build();
     }
 
     /**
@@ -319,10 +298,11 @@ final class RoutesWriter {
     private String xmlName(TypeUse use) {
         var value = use.value();
         var element = value.element().orElse(value);
-        return element.type() instanceof Type.RecordRef record
-                        && service.declaration(record) instanceof Declaration.RecordType declared
-                ? declared.xmlName()
-                : element.type() instanceof Type.Reference other ? other.name() : "value";
+        return switch (element.type()) {
+            case Type.RecordRef record -> service.record(record).xmlName();
+            case Type.Reference other -> other.name();
+            default -> "value";
+        };
     }
 
     /** Sets the media type of custom JSON, or of an empty response. */
@@ -330,9 +310,5 @@ final class RoutesWriter {
         return method.givesNamedJson() || method.givesTypedNothing()
                 ? CodeBlock.of(".with($S, $S)", "Content-Type", method.notes().mediaType())
                 : CodeBlock.of("");
-    }
-
-    private CodeBlock codec(Method method) {
-        return names.codec(CodecNames.result(method.result()));
     }
 }

@@ -13,6 +13,7 @@ import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.XmlNames;
 import io.doudou.generator.write.SchemaLimits.Measure;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +56,7 @@ final class SchemaWriter {
 
     /** The schema of a parameter or body: it can be absent, but not null. */
     Json.Members ofParameter(TypeUse use, String doc) {
-        return ofValue(notNull(use), doc);
+        return ofValue(use.present(), doc);
     }
 
     /** The schema of a body that is not JSON. */
@@ -93,8 +94,7 @@ final class SchemaWriter {
         var schema = ScalarSchema.begin(kind, use.nullable(), dialect);
         var limits = new SchemaLimits(ScalarSchema.measure(kind));
         ScalarSchema.limits(kind).forEach(limits::with);
-        limits.withAll(use.constraints()).putInto(schema, dialect);
-        return schema.putText("description", joined(doc, limits.sentences()));
+        return limited(schema, limits, use, doc);
     }
 
     /**
@@ -104,8 +104,7 @@ final class SchemaWriter {
     private Json.Members ofQuoted(ScalarKind kind, TypeUse use, String doc) {
         var schema = dialect.type("string", use.nullable()).putText("format", kind.format());
         var limits = new SchemaLimits(Measure.TEXT).with(ScalarSchema.digits(kind));
-        limits.withAll(use.constraints()).putInto(schema, dialect);
-        return schema.putText("description", joined(doc, limits.sentences()));
+        return limited(schema, limits, use, doc);
     }
 
     private Json.Members ofReference(Type.Reference type, boolean nullable, String doc) {
@@ -115,37 +114,21 @@ final class SchemaWriter {
     }
 
     private Json.Members ofElements(TypeUse element, TypeUse use, String doc) {
-        return limited(dialect.type("array", use.nullable()), use, doc)
+        var limits = new SchemaLimits(Measure.ELEMENTS);
+        return limited(dialect.type("array", use.nullable()), limits, use, doc)
                 .put("items", ofValue(element, ""));
     }
 
     private Json.Members ofEntries(TypeUse value, TypeUse use, String doc) {
-        return limited(dialect.type("object", use.nullable()), use, doc)
+        var limits = new SchemaLimits(Measure.ENTRIES);
+        return limited(dialect.type("object", use.nullable()), limits, use, doc)
                 .put("additionalProperties", ofValue(value, ""));
     }
 
-    private Json.Members limited(Json.Members schema, TypeUse use, String doc) {
-        var limits = new SchemaLimits(measure(use.type())).withAll(use.constraints());
-        limits.putInto(schema, dialect);
+    private Json.Members limited(
+            Json.Members schema, SchemaLimits limits, TypeUse use, String doc) {
+        limits.withAll(use.constraints()).putInto(schema, dialect);
         return schema.putText("description", joined(doc, limits.sentences()));
-    }
-
-    private static Measure measure(Type type) {
-        return switch (type) {
-            case Type.Scalar scalar -> ScalarSchema.measure(scalar.kind());
-            case Type.ListOf _, Type.SetOf _, Type.ArrayOf _ -> Measure.ELEMENTS;
-            case Type.MapOf _ -> Measure.ENTRIES;
-            case Type.Reference _,
-                    Type.OptionalOf _,
-                    Type.ChangeOf _,
-                    Type.Anything _,
-                    Type.StreamOf _,
-                    Type.Raw _,
-                    Type.Upload _,
-                    Type.Download _,
-                    Type.Nothing _ ->
-                    Measure.NOTHING;
-        };
     }
 
     /**
@@ -166,7 +149,7 @@ final class SchemaWriter {
                 others.put("additionalProperties", ofValue(members.value(), component.doc()));
                 continue;
             }
-            var use = component.hints().omitsNull() ? notNull(component.use()) : component.use();
+            var use = component.hints().omitsNull() ? component.use().present() : component.use();
             var schema = hinted(ofValue(use, component.doc()), component.use(), component.hints());
             var xml = component.hints().xml();
             properties.put(
@@ -244,42 +227,24 @@ final class SchemaWriter {
      * itself has no discriminator. The dot avoids a clash with the name of a Java type.
      */
     private void putSealed(Json.Members components, ChoiceType type, Service service) {
+        var schema = Json.object().put("title", type.name()).putText("description", type.doc());
+        components.put(type.name(), schema);
         if (type.discriminator().isEmpty()) {
             var records = type.shapes().stream().map(shape -> reference(shape.type().name()));
-            components.put(
-                    type.name(),
-                    Json.object()
-                            .put("title", type.name())
-                            .putText("description", type.doc())
-                            .put("anyOf", records.toList()));
+            schema.put("anyOf", records.toList());
             return;
         }
+        var references = new ArrayList<Json>();
         var mapping = Json.object();
         for (var shape : type.shapes()) {
-            mapping.put(shape.tag(), SCHEMAS + variantName(type, shape));
+            var name = type.name() + "." + shape.type().name();
+            references.add(reference(name));
+            mapping.put(shape.tag(), SCHEMAS + name);
+            components.put(name, ofVariant(type, shape, service));
         }
-        components.put(
-                type.name(),
-                Json.object()
-                        .put("title", type.name())
-                        .putText("description", type.doc())
-                        .put("oneOf", variantNames(type).map(SchemaWriter::reference).toList())
-                        .put(
-                                "discriminator",
-                                Json.object()
-                                        .put("propertyName", type.discriminator())
-                                        .put("mapping", mapping)));
-        for (var shape : type.shapes()) {
-            components.put(variantName(type, shape), ofVariant(type, shape, service));
-        }
-    }
-
-    private static Stream<String> variantNames(ChoiceType type) {
-        return type.shapes().stream().map(shape -> variantName(type, shape));
-    }
-
-    private static String variantName(ChoiceType type, Declaration.Shape shape) {
-        return type.name() + "." + shape.type().name();
+        var discriminator =
+                Json.object().put("propertyName", type.discriminator()).put("mapping", mapping);
+        schema.put("oneOf", references).put("discriminator", discriminator);
     }
 
     private Json.Members ofVariant(ChoiceType type, Declaration.Shape shape, Service service) {
@@ -306,11 +271,6 @@ final class SchemaWriter {
 
     private static TypeUse orNull(TypeUse use) {
         return new TypeUse(use.type(), true, use.constraints());
-    }
-
-    private static TypeUse notNull(TypeUse use) {
-        var value = use.type() instanceof Type.OptionalOf optional ? optional.value() : use;
-        return new TypeUse(value.type(), false, value.constraints());
     }
 
     private static String joined(String doc, String more) {

@@ -109,10 +109,8 @@ final class ShapesWriter {
         shapes.messages()
                 .forEach(each -> code.add(isLarge && isPlain(each) ? plain(each) : message(each)));
         for (var each : shapes.procedures()) {
-            var name = each.endpoint();
-            code.add(
-                    CodeBlock.of(
-                            "shapes.procedure($S, $S, $S)", name, each.request(), each.response()));
+            var format = "shapes.procedure($S, $S, $S)";
+            code.add(CodeBlock.of(format, each.endpoint(), each.request(), each.response()));
         }
         for (var each : shapes.topics()) {
             code.add(CodeBlock.of("shapes.topic($S, $S)", each.name(), each.message()));
@@ -150,21 +148,13 @@ final class ShapesWriter {
 
     /** Encoded as strings, which compile faster than calls; large services have many messages. */
     private static CodeBlock plain(Message message) {
-        var fields =
-                message.fields().stream()
-                        .map(
-                                field ->
-                                        CodeBlock.of(
-                                                "$S",
-                                                field.count()
-                                                        + " "
-                                                        + (field.type().isEmpty()
-                                                                ? field.kind()
-                                                                : "*" + field.type())
-                                                        + " "
-                                                        + field.name()))
-                        .collect(CodeBlock.joining(", "));
+        var fields = JavaTypes.literals(message.fields().stream().map(ShapesWriter::encoded));
         return CodeBlock.of("shapes.record($S, $L)", message.name(), fields);
+    }
+
+    private static String encoded(Field field) {
+        var type = field.type().isEmpty() ? field.kind().toString() : "*" + field.type();
+        return field.count() + " " + type + " " + field.name();
     }
 
     private static CodeBlock message(Message message) {

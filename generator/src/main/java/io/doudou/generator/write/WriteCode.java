@@ -11,7 +11,6 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,10 +40,8 @@ final class WriteCode {
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
-        for (var declaration : service.declarations()) {
-            if (declaration instanceof Declaration.ChoiceType choice) {
-                choice.shapes().forEach(shape -> shapes.add(shape.type().name()));
-            }
+        for (var choice : service.declarations(Declaration.ChoiceType.class)) {
+            choice.shapes().forEach(shape -> shapes.add(shape.type().name()));
         }
     }
 
@@ -112,7 +109,9 @@ final class WriteCode {
             case Type.SetOf set -> CodeBlock.of("out.list($L, $L)", value, function(set.element()));
             case Type.ArrayOf array ->
                     CodeBlock.of(
-                            "out.list($L, $L)", asList(array, value), function(array.element()));
+                            "out.list($L, $L)",
+                            FlatValues.list(array, value),
+                            function(array.element()));
             case Type.MapOf map -> CodeBlock.of("out.map($L, $L)", value, function(map.value()));
             case Type.Anything _ -> CodeBlock.of("out.any($L)", value);
             case Type.OptionalOf _,
@@ -135,12 +134,6 @@ final class WriteCode {
                 : CodeBlock.of("out.value($L)", value);
     }
 
-    private static CodeBlock asList(Type.ArrayOf array, CodeBlock value) {
-        return array.element().type() instanceof Type.Scalar scalar && scalar.primitive()
-                ? CodeBlock.of("$T.boxed($L)", ModuleClasses.PRIMITIVE_ARRAYS, value)
-                : CodeBlock.of("$T.asList($L)", Arrays.class, value);
-    }
-
     private MethodSpec write(TypeUse use) {
         var value = CodeBlock.of("value");
         if (use.type() instanceof Type.OptionalOf optional) {
@@ -151,10 +144,8 @@ final class WriteCode {
             return orNull(use, "value == null", present(use.type(), value));
         }
         return switch (use.type()) {
-            case Type.RecordRef ref ->
-                    record(use, (Declaration.RecordType) service.declaration(ref));
-            case Type.ChoiceRef ref ->
-                    choice(use, (Declaration.ChoiceType) service.declaration(ref));
+            case Type.RecordRef ref -> record(use, service.record(ref));
+            case Type.ChoiceRef ref -> choice(use, service.choice(ref));
             case Type type ->
                     method(names.of(use), use).addStatement("$L", present(type, value)).build();
         };
@@ -256,7 +247,7 @@ final class WriteCode {
         }
         code.beginControlFlow("switch (value)");
         for (var shape : choice.shapes()) {
-            var record = (Declaration.RecordType) service.declaration(shape.type());
+            var record = service.record(shape.type());
             code.addCode("case $T shape -> {\n$>", types.of(shape.type()));
             if (isTagged) {
                 code.addStatement("out.value($S)", shape.tag());

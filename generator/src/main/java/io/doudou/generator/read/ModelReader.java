@@ -1,0 +1,35 @@
+package io.doudou.generator.read;
+
+import io.doudou.generator.model.Options;
+import io.doudou.generator.model.Problem;
+
+import java.util.List;
+
+import javax.lang.model.util.Elements;
+
+/** Reads one annotated type into the model, and collects its problems. Single-use. */
+public abstract sealed class ModelReader permits ServiceReader, TableReader, TopicsReader {
+
+    final Reading reading;
+    final DeclarationReader declarations;
+
+    ModelReader(Elements elements, Options options, Comments comments) {
+        this.reading = Reading.of(elements, options, comments);
+        this.declarations = new DeclarationReader(reading);
+    }
+
+    /** The compile errors, in the order in which they were found. */
+    public List<Problem> problems() {
+        return reading.problems().list();
+    }
+
+    /** The compiler warnings, in the order in which they were found. */
+    public List<Problem> warnings() {
+        return reading.problems().warnings();
+    }
+
+    /** Whether a type was missing that another processor may write in this compilation. */
+    public boolean isUnresolved() {
+        return reading.problems().isUnresolved();
+    }
+}
