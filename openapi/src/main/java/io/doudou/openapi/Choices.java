@@ -117,13 +117,11 @@ final class Choices {
             tag(node);
         }
         boolean hasNames = OF_NAMES.contains(node.name());
-        node.members()
-                .forEach(
-                        (name, member) -> {
-                            if (hasNames || !VALUES.contains(name)) {
-                                tagAll(member, seen);
-                            }
-                        });
+        for (var member : node.members().entrySet()) {
+            if (hasNames || !VALUES.contains(member.getKey())) {
+                tagAll(member.getValue(), seen);
+            }
+        }
         node.items().forEach(each -> tagAll(each, seen));
     }
 

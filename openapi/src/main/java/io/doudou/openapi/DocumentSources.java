@@ -234,11 +234,9 @@ public record DocumentSources(
             var taken = Names.scope();
             var refusals = Refusals.of(all);
             var methods = new ArrayList<Method>();
-            all.forEach(
-                    each ->
-                            operations
-                                    .method(each, within, taken, refusals)
-                                    .ifPresent(methods::add));
+            for (var each : all) {
+                operations.method(each, within, taken, refusals).ifPresent(methods::add);
+            }
             return new ServiceType(
                     name, doc(group), methods, within, errors(refusals), roles(methods));
         }

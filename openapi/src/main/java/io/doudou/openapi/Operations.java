@@ -117,17 +117,16 @@ final class Operations {
 
     private List<Operation> of(String path, Node item) {
         var operations = new ArrayList<Operation>();
-        item.members()
-                .forEach(
-                        (verb, node) -> {
-                            if (VERBS.containsKey(verb)) {
-                                node.reached(omissions)
-                                        .map(each -> new Operation(verb, path, item, each))
-                                        .ifPresent(operations::add);
-                            } else if (OTHER_VERBS.contains(verb)) {
-                                omissions.add(node, "is left out: the verb is not supported");
-                            }
-                        });
+        for (var member : item.members().entrySet()) {
+            var verb = member.getKey();
+            var node = member.getValue();
+            if (VERBS.containsKey(verb)) {
+                node.reached(omissions)
+                        .ifPresent(each -> operations.add(new Operation(verb, path, item, each)));
+            } else if (OTHER_VERBS.contains(verb)) {
+                omissions.add(node, "is left out: the verb is not supported");
+            }
+        }
         return operations;
     }
 
@@ -483,13 +482,10 @@ final class Operations {
             if (isMultipart && media.kind() == Media.Kind.FORM) {
                 this.annotations.add(new Annotation("Multipart"));
             }
-            object.otherMembers()
-                    .filter(Node::isMap)
-                    .ifPresent(
-                            others ->
-                                    omissions.add(
-                                            others,
-                                            "is left out: the fields of a form need names"));
+            var others = object.otherMembers().filter(Node::isMap);
+            if (others.isPresent()) {
+                omissions.add(others.get(), "is left out: the fields of a form need names");
+            }
             var required = object.required();
             for (var field : object.fields().entrySet()) {
                 var wireName = field.getKey();

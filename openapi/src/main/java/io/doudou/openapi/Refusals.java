@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 /**
  * The status and body with which a service rejects invalid requests: those that most of its
  * operations document.
+ *
+ * @param form the error body, if it is JSON other than problem details
  */
-final class Refusals {
+record Refusals(String status, Optional<Media> form) {
 
     private static final String USUAL = "400";
 
@@ -25,21 +27,13 @@ final class Refusals {
     private static final List<String> RESPONSES =
             List.of("400", "422", "4XX", "4xx", "default", "405", "404", "409", "406", "415");
 
-    private final String status;
-    private final Optional<Media> form;
-
-    private Refusals(String status, Optional<Media> form) {
-        this.status = status;
-        this.form = form;
-    }
-
     /** Finds the most frequent status and body. */
     static Refusals of(List<Operation> operations) {
         var status =
                 mostFrequent(
                         operations.stream()
                                 .filter(each -> response(each).isPresent())
-                                .map(Refusals::status),
+                                .map(each -> status(each)),
                         each -> each);
         var form =
                 mostFrequent(
@@ -54,11 +48,6 @@ final class Refusals {
         return groups.values().stream()
                 .max(Comparator.comparingInt(Collection::size))
                 .map(List::getFirst);
-    }
-
-    /** The error body, if it is JSON other than problem details. */
-    Optional<Media> form() {
-        return form;
     }
 
     /** The {@code Status} annotation of the interface; empty for 400. */

@@ -217,14 +217,13 @@ final class Schemas {
 
     private static List<Constant> constants(Schema schema) {
         var taken = Names.scope();
-        return schema.constants().stream()
-                .map(
-                        each -> {
-                            var called = each.title().isBlank() ? each.text() : each.title();
-                            var name = Names.freeMember(Names.constant(called), taken);
-                            return new Constant(name, each.text(), each.doc());
-                        })
-                .toList();
+        var constants = new ArrayList<Constant>();
+        for (var each : schema.constants()) {
+            var called = each.title().isBlank() ? each.text() : each.title();
+            var name = Names.freeMember(Names.constant(called), taken);
+            constants.add(new Constant(name, each.text(), each.doc()));
+        }
+        return constants;
     }
 
     private Declaration choice(String name, Schema schema, Scope around) {
@@ -292,13 +291,10 @@ final class Schemas {
         if (!isTooLarge(schema)) {
             return all;
         }
-        var first = new LinkedHashMap<String, Node>();
-        all.forEach(
-                (name, property) -> {
-                    if (first.size() < COMPONENTS_MAX - 1) {
-                        first.put(name, property);
-                    }
-                });
+        var first = new LinkedHashMap<>(all);
+        while (first.size() >= COMPONENTS_MAX) {
+            first.pollLastEntry();
+        }
         omissions.add(
                 schema.node(),
                 "has "

@@ -22,13 +22,11 @@ final class SentSchemas {
     }
 
     private void add(Node node) {
-        node.reached()
-                .filter(each -> seen.add(each.identity()))
-                .ifPresent(
-                        each -> {
-                            each.members().values().forEach(this::add);
-                            each.items().forEach(this::add);
-                        });
+        var target = node.reached();
+        if (target.isPresent() && seen.add(target.get().identity())) {
+            target.get().members().values().forEach(this::add);
+            target.get().items().forEach(this::add);
+        }
     }
 
     boolean contains(Schema schema) {

@@ -135,14 +135,10 @@ final class Swagger2 {
             return part;
         }
         var moved = new LinkedHashMap<String, @Nullable Object>();
-        map(part)
-                .forEach(
-                        (name, value) ->
-                                moved.put(
-                                        name,
-                                        name.equals("$ref") && value instanceof String reference
-                                                ? absolute(file, reference)
-                                                : withAddresses(file, value)));
+        map(part).forEach((name, value) -> moved.put(name, withAddresses(file, value)));
+        if (moved.get("$ref") instanceof String reference) {
+            moved.put("$ref", absolute(file, reference));
+        }
         return moved;
     }
 
