@@ -17,7 +17,7 @@ import java.util.Map;
  * client library of the same system. Library and broker take turns, because the machine's load
  * changes. Both programs run in this process and share nothing but the broker.
  */
-final class BrokersSpeed {
+record BrokersSpeed(SystemsPlan plan, Report report) {
 
     /** Concurrent publishers in one program; each waits until its {@code publish} returns. */
     private static final int PUBLISHERS = 32;
@@ -41,9 +41,6 @@ final class BrokersSpeed {
                     new Contest("nats.core", List.of(SystemKind.NATS), BareNats::core),
                     new Contest("nats.stream", List.of(SystemKind.NATS), BareNats::stream));
 
-    private final SystemsPlan plan;
-    private final Report report;
-
     /** Connects a client library to a server, as {@link BrokerSpeed.Opening} does. */
     private interface Library {
         BrokerSpeed.Client open(String address, Runnable arrived) throws Exception;
@@ -62,11 +59,6 @@ final class BrokersSpeed {
                     ? null
                     : new BrokerSpeed(arrived -> library.open(meeting.address(), arrived));
         }
-    }
-
-    private BrokersSpeed(SystemsPlan plan, Report report) {
-        this.plan = plan;
-        this.report = report;
     }
 
     static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {

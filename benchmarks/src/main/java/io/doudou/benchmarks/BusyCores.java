@@ -6,13 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A child process that keeps every core busy until it is closed or its parent ends. */
-final class BusyCores implements AutoCloseable {
-
-    private final Process process;
-
-    private BusyCores(Process process) {
-        this.process = process;
-    }
+record BusyCores(Process process) implements AutoCloseable {
 
     static BusyCores start() throws IOException {
         return new BusyCores(new ProcessBuilder(ServerProcess.part(List.of(), "busy")).start());

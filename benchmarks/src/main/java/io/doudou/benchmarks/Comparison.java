@@ -8,15 +8,7 @@ import java.util.List;
  * Sends the same load to several running servers in short alternating slices, so that changes in
  * the machine's load affect all of them alike.
  */
-final class Comparison {
-
-    private final Loader loader;
-    private final Ask ask;
-
-    Comparison(Loader loader, Ask ask) {
-        this.loader = loader;
-        this.ask = ask;
-    }
+record Comparison(Loader loader, Ask ask) {
 
     /** Warms up each server, then takes the slices of the plan. */
     List<Figures> measure(List<Side> sides, Plan plan) {

@@ -13,17 +13,9 @@ import java.util.Map;
  * application must look up the service, connect and call; so must go-micro's client. The very first
  * call, in a cold JVM, is reported separately.
  */
-final class FirstCalls {
+record FirstCalls(RpcPlan plan, Report report) {
 
     private static final String[] BY_MDNS = {"--registry=mdns", "--host=127.0.0.1"};
-
-    private final RpcPlan plan;
-    private final Report report;
-
-    FirstCalls(RpcPlan plan, Report report) {
-        this.plan = plan;
-        this.report = report;
-    }
 
     void measure() {
         var times = ours();

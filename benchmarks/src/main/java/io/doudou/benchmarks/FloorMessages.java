@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 
 import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.Marshaller;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,9 +31,8 @@ final class FloorMessages {
         T read(CodedInputStream in) throws IOException;
     }
 
-    private static <T> MethodDescriptor.Marshaller<T> marshaller(
-            Writing<T> writing, Reading<T> reading) {
-        return new MethodDescriptor.Marshaller<>() {
+    private static <T> Marshaller<T> marshaller(Writing<T> writing, Reading<T> reading) {
+        return new Marshaller<>() {
             @Override
             public InputStream stream(T value) {
                 return new ByteArrayInputStream(bytes(value, writing));
@@ -63,24 +63,25 @@ final class FloorMessages {
 
     /** The descriptor of {@code UserService.getUser}. */
     static MethodDescriptor<Long, User> getUser() {
-        return MethodDescriptor.<Long, User>newBuilder()
-                .setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName("usersvc.UserService/GetUser")
-                .setRequestMarshaller(
-                        marshaller((id, out) -> out.writeInt64(1, id), FloorMessages::readId))
-                .setResponseMarshaller(
-                        marshaller(FloorMessages::writeUser, FloorMessages::readUser))
-                .build();
+        return unary(
+                "usersvc.UserService/GetUser",
+                marshaller((id, out) -> out.writeInt64(1, id), FloorMessages::readId),
+                marshaller(FloorMessages::writeUser, FloorMessages::readUser));
     }
 
     /** The descriptor of {@code UserService.pageUsers}. */
     static MethodDescriptor<PageQuery, PageRet> pageUsers() {
-        return MethodDescriptor.<PageQuery, PageRet>newBuilder()
+        return unary(
+                "usersvc.UserService/PageUsers",
+                marshaller(FloorMessages::writeQuery, FloorMessages::readQuery),
+                marshaller(FloorMessages::writePage, in -> unread()));
+    }
+
+    static <Q, R> MethodDescriptor<Q, R> unary(
+            String name, Marshaller<Q> request, Marshaller<R> response) {
+        return MethodDescriptor.newBuilder(request, response)
                 .setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName("usersvc.UserService/PageUsers")
-                .setRequestMarshaller(
-                        marshaller(FloorMessages::writeQuery, FloorMessages::readQuery))
-                .setResponseMarshaller(marshaller(FloorMessages::writePage, in -> unread()))
+                .setFullMethodName(name)
                 .build();
     }
 

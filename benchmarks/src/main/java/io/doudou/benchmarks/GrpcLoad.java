@@ -45,13 +45,7 @@ final class GrpcLoad implements AutoCloseable {
                                                 .directExecutor()
                                                 .build())
                         .toList();
-        this.method =
-                MethodDescriptor.<byte[], byte[]>newBuilder()
-                        .setType(MethodDescriptor.MethodType.UNARY)
-                        .setFullMethodName(method)
-                        .setRequestMarshaller(new Bytes())
-                        .setResponseMarshaller(new Bytes())
-                        .build();
+        this.method = FloorMessages.unary(method, new Bytes(), new Bytes());
         this.request = request;
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * <p>The grpc-java server runs twice: as its documentation builds it, and with handlers on the I/O
  * threads, which suits handlers that never block.
  */
-final class GrpcSpeed {
+record GrpcSpeed(SystemsPlan plan, Report report) {
 
     private static final int ROUNDS = 3;
 
@@ -28,14 +28,6 @@ final class GrpcSpeed {
     private static final PageQuery TEN_USERS =
             new PageQuery(
                     "name like any of the usual ones, padded to a hundred bytes or so", 3, 10);
-
-    private final SystemsPlan plan;
-    private final Report report;
-
-    private GrpcSpeed(SystemsPlan plan, Report report) {
-        this.plan = plan;
-        this.report = report;
-    }
 
     /** Calls for the given time, and returns the number of calls. */
     private interface Calls {

@@ -2,7 +2,6 @@ package io.doudou.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,22 +18,12 @@ import java.util.concurrent.TimeoutException;
  * has its own network namespace, so that the kernel counts only its traffic. Closing ends it and is
  * idempotent.
  */
-final class NodesProcess implements AutoCloseable {
+record NodesProcess(String name, Process process) implements AutoCloseable {
 
     /** More than any command may take, since the members themselves give up sooner. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
 
     private static final Path BUILDS = Path.of("benchmarks/target/go");
-
-    private final String name;
-    private final Process process;
-    private final BufferedReader answers;
-
-    private NodesProcess(String name, Process process) {
-        this.name = name;
-        this.process = process;
-        this.answers = process.inputReader(UTF_8);
-    }
 
     /** Starts Doudou members. */
     static NodesProcess ours(String profile, String meta, boolean alone) {
@@ -60,10 +49,6 @@ final class NodesProcess implements AutoCloseable {
         }
     }
 
-    String name() {
-        return name;
-    }
-
     /**
      * Sends a command, and waits for its number.
      *
@@ -87,7 +72,7 @@ final class NodesProcess implements AutoCloseable {
 
     private String line() {
         try {
-            var answer = answers.readLine();
+            var answer = process.inputReader(UTF_8).readLine();
             if (answer == null) {
                 throw new IllegalStateException("its output ended");
             }

@@ -10,7 +10,7 @@ import java.util.List;
  * Doudou over RPC, Doudou over REST, and go-micro. Each forwards a page of ten users from a user
  * service of its own kind.
  */
-final class RpcFronts {
+record RpcFronts(RpcPlan plan, Loader loader, Report report) {
 
     /**
      * A JVM compiles while it serves: on two busy cores a request took 1,500 us of CPU at first,
@@ -23,16 +23,6 @@ final class RpcFronts {
 
     /** The first two gateways run on a JVM and need a warm-up; the Go one does not. */
     private static final int COMPILING = 2;
-
-    private final RpcPlan plan;
-    private final Loader loader;
-    private final Report report;
-
-    RpcFronts(RpcPlan plan, Loader loader, Report report) {
-        this.plan = plan;
-        this.loader = loader;
-        this.report = report;
-    }
 
     void measure(ServerProcess users, ServerProcess originalUsers) {
         try (var rpc = front("mucp", users);

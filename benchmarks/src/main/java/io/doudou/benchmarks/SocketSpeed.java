@@ -37,7 +37,7 @@ import java.util.concurrent.Semaphore;
  * Measures the latency and throughput of a streaming method over WebSocket, compared with a plain
  * Netty echo server. The caller is the JDK's client, on one connection.
  */
-final class SocketSpeed {
+record SocketSpeed(SystemsPlan plan, Report report) {
 
     private static final String MESSAGE = "\"" + "x".repeat(100) + "\"";
     private static final int ROUNDS = 3;
@@ -45,14 +45,6 @@ final class SocketSpeed {
 
     private static final JsonCodec<String> TEXT =
             JsonCodec.of(JsonReader::string, JsonWriter::value);
-
-    private final SystemsPlan plan;
-    private final Report report;
-
-    private SocketSpeed(SystemsPlan plan, Report report) {
-        this.plan = plan;
-        this.report = report;
-    }
 
     static void measure(SystemsPlan plan, Report report) throws InterruptedException {
         var speed = new SocketSpeed(plan, report);

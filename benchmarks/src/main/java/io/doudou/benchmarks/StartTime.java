@@ -7,13 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures a service's time from process start to first response. */
-final class StartTime {
-
-    private final Plan plan;
-
-    StartTime(Plan plan) {
-        this.plan = plan;
-    }
+record StartTime(Plan plan) {
 
     /** Median milliseconds, without any preparation. */
     double plainMs() {

@@ -19,7 +19,7 @@ import java.util.Map;
  * Measures the throughput of one stream, and the latency of a single value. The service runs in its
  * own process; every value is read and checked for order.
  */
-final class StreamSpeed {
+record StreamSpeed(int count, Report report) {
 
     /** How often each stream is read; the first time warms up. */
     private static final int TURNS = 5;
@@ -28,14 +28,6 @@ final class StreamSpeed {
     private static final int PAUSE_MICROS = 1_000;
 
     private static final Ask READY = Ask.get("/ticks?count=1&pauseMicros=0");
-
-    private final int count;
-    private final Report report;
-
-    StreamSpeed(int count, Report report) {
-        this.count = count;
-        this.report = report;
-    }
 
     void measure() throws IOException {
         try (var server = ServerProcess.start("feed", List.of(), Bench.SERVICE, READY)) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * go-micro's broker. Publishing returns when the receiver is done, so several publishers run at a
  * time. Both applications run in this process and share nothing but the network.
  */
-final class TopicSpeed {
+record TopicSpeed(RpcPlan plan, Report report) {
 
     private static final String[] OVER_HTTP = {
         "--registry=mdns", "--broker=http", "--host=127.0.0.1", "--port=0"
@@ -18,14 +18,6 @@ final class TopicSpeed {
 
     private static final int PUBLISHERS = 32;
     private static final int SINGLE = 2_000;
-
-    private final RpcPlan plan;
-    private final Report report;
-
-    TopicSpeed(RpcPlan plan, Report report) {
-        this.plan = plan;
-        this.report = report;
-    }
 
     void measure() throws InterruptedException {
         var settings = Settings.load(OVER_HTTP, LonelyNetwork.SETTINGS, Path.of(""));
