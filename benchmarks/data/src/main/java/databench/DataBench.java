@@ -38,23 +38,23 @@ public final class DataBench {
     private static final int ROUNDS = 25;
 
     private static final List<String> SYSTEMS = List.of("h2", "postgres");
-    private static final List<String> QUESTIONS =
+    private static final List<String> SCENARIOS =
             List.of("insert", "batch", "get", "select", "page", "service");
     private static final List<String> WRITING = List.of("insert", "batch");
 
     private final int rounds;
     private final List<String> only;
-    private final boolean isAlone;
+    private final boolean isDaoOnly;
 
     /** The results that {@code --record} writes. */
     private final List<String> results = new ArrayList<>();
 
     private long firstId;
 
-    private DataBench(int rounds, List<String> only, boolean isAlone) {
+    private DataBench(int rounds, List<String> only, boolean isDaoOnly) {
         this.rounds = rounds;
         this.only = only;
-        this.isAlone = isAlone;
+        this.isDaoOnly = isDaoOnly;
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -110,85 +110,87 @@ public final class DataBench {
         try (var database = Database.at(url);
                 pool) {
             Tables.update(database, Item.class);
-            var ways = new ArrayList<Way>(List.of(new JdbcWay(pool), new DaoWay(database)));
-            if (!isAlone) {
-                ways.add(new JooqWay(DSL.using(pool, dialect)));
-                ways.add(new HibernateWay(url));
+            var libraries =
+                    new ArrayList<DataAccess>(
+                            List.of(new JdbcAccess(pool), new DaoAccess(database)));
+            if (!isDaoOnly) {
+                libraries.add(new JooqAccess(DSL.using(pool, dialect)));
+                libraries.add(new HibernateAccess(url));
             }
-            var questions = questions();
-            for (var question : questions.entrySet()) {
-                boolean isWriting = WRITING.contains(question.getKey());
+            var scenarios = scenarios();
+            for (var scenario : scenarios.entrySet()) {
+                boolean isWriting = WRITING.contains(scenario.getKey());
                 Cleaning cleaning =
                         isWriting ? () -> database.jooq().truncate("item").execute() : () -> {};
                 if (!isWriting && database.jooq().fetchCount(DSL.table("item")) == 0) {
-                    ways.getFirst().insertAll(items());
-                    firstId = ways.getFirst().select(1).getFirst().id();
+                    libraries.getFirst().insertAll(items());
+                    firstId = libraries.getFirst().select(1).getFirst().id();
                 }
                 print(
                         system,
-                        question.getKey(),
-                        question.getValue().calls(),
-                        Measurement.compare(ways, question.getValue(), cleaning, rounds));
+                        scenario.getKey(),
+                        scenario.getValue().calls(),
+                        Measurement.compare(libraries, scenario.getValue(), cleaning, rounds));
             }
-            if (isWanted("service", QUESTIONS)) {
+            if (isWanted("service", SCENARIOS)) {
                 service(system, database, pool);
             }
-            for (var way : ways) {
-                way.close();
+            for (var library : libraries) {
+                library.close();
             }
         }
     }
 
     private void service(String system, Database database, HikariDataSource pool) throws Exception {
-        var jdbc = new JdbcWay(pool);
+        var jdbc = new JdbcAccess(pool);
         if (firstId == 0) {
             jdbc.insertAll(items());
             firstId = jdbc.select(1).getFirst().id();
         }
         var cost = new ServiceCost(ItemDao.of(database), jdbc, firstId).measure(rounds);
         System.out.printf("data.%s.service.us=%.2f%n", system, cost[1]);
-        say("data.%s.service.ratio=%.2f".formatted(system, cost[1] / cost[0]));
+        printResult("data.%s.service.ratio=%.2f".formatted(system, cost[1] / cost[0]));
     }
 
     private static List<Item> items() {
         return IntStream.range(0, ROWS).mapToObj(Item::number).toList();
     }
 
-    private Map<String, Work> questions() {
+    private Map<String, Work> scenarios() {
         var items = items();
         var all = new LinkedHashMap<String, Work>();
-        all.put("insert", new Work(1000, (way, i) -> way.insert(items.get(i))));
-        all.put("batch", new Work(1, (way, _) -> way.insertAll(items)));
-        all.put("get", new Work(1000, (way, i) -> way.get(firstId + i * 7 % ROWS)));
-        all.put("select", new Work(20, (way, _) -> way.select(1000)));
-        all.put("page", new Work(200, (way, i) -> way.page(1000, 1 + i % 50)));
-        all.keySet().removeIf(name -> !isWanted(name, QUESTIONS));
+        all.put("insert", new Work(1000, (library, i) -> library.insert(items.get(i))));
+        all.put("batch", new Work(1, (library, _) -> library.insertAll(items)));
+        all.put("get", new Work(1000, (library, i) -> library.get(firstId + i * 7 % ROWS)));
+        all.put("select", new Work(20, (library, _) -> library.select(1000)));
+        all.put("page", new Work(200, (library, i) -> library.page(1000, 1 + i % 50)));
+        all.keySet().removeIf(name -> !isWanted(name, SCENARIOS));
         return all;
     }
 
     private void print(
-            String system, String question, int calls, Map<String, Measurement> medians) {
+            String system, String scenario, int calls, Map<String, Measurement> medians) {
         var jdbc = medians.get("jdbc");
         var ratios = new StringJoiner(", ");
         medians.forEach(
-                (name, took) -> {
-                    if (took != jdbc) {
-                        var key = "data.%s.%s.%s".formatted(system, question, name);
-                        System.out.printf("%s.time=%.2f%n", key, took.time() / jdbc.time());
-                        System.out.printf("%s.p99=%.2f%n", key, took.slowest() / jdbc.slowest());
-                        System.out.printf("%s.bytes=%.2f%n", key, took.bytes() / jdbc.bytes());
-                        ratios.add("%.2f".formatted(took.cpu() / jdbc.cpu()));
+                (name, measured) -> {
+                    if (measured != jdbc) {
+                        var key = "data.%s.%s.%s".formatted(system, scenario, name);
+                        System.out.printf("%s.time=%.2f%n", key, measured.time() / jdbc.time());
+                        System.out.printf("%s.p99=%.2f%n", key, measured.p99() / jdbc.p99());
+                        System.out.printf("%s.bytes=%.2f%n", key, measured.bytes() / jdbc.bytes());
+                        ratios.add("%.2f".formatted(measured.cpu() / jdbc.cpu()));
                     }
                 });
-        if (isAlone) {
+        if (isDaoOnly) {
             ratios.add("–").add("–");
         }
-        var key = "data.%s.%s".formatted(system, question);
-        say("%s=%s; %,.1f µs".formatted(key, ratios, jdbc.cpu() / 1e3 / calls));
+        var key = "data.%s.%s".formatted(system, scenario);
+        printResult("%s=%s; %,.1f µs".formatted(key, ratios, jdbc.cpu() / 1e3 / calls));
     }
 
     /** Prints a result for the table. */
-    private void say(String result) {
+    private void printResult(String result) {
         System.out.println(result);
         results.add(result);
     }

@@ -33,40 +33,42 @@ record Measurement(double cpu, double time, double bytes, double[] calls) {
      * @param cleaning runs after each round, and is not measured
      */
     static Map<String, Measurement> compare(
-            List<? extends Way> ways, Work work, Cleaning cleaning, int rounds) throws Exception {
-        for (var way : ways) {
-            warm(way, work, cleaning);
+            List<? extends DataAccess> libraries, Work work, Cleaning cleaning, int rounds)
+            throws Exception {
+        for (var library : libraries) {
+            warm(library, work, cleaning);
         }
         var all = new LinkedHashMap<String, List<Measurement>>();
         for (int round = 0; round < rounds; round++) {
-            for (var way : ways) {
-                all.computeIfAbsent(way.name(), _ -> new ArrayList<>()).add(one(way, work));
+            for (var library : libraries) {
+                all.computeIfAbsent(library.name(), _ -> new ArrayList<>())
+                        .add(measureRound(library, work));
             }
             cleaning.run();
         }
         var medians = new LinkedHashMap<String, Measurement>();
-        all.forEach((name, took) -> medians.put(name, median(took)));
+        all.forEach((name, measured) -> medians.put(name, median(measured)));
         return medians;
     }
 
     /** Warms up until the JIT compiler has had time to optimize the code. */
-    private static void warm(Way way, Work work, Cleaning cleaning) throws Exception {
+    private static void warm(DataAccess library, Work work, Cleaning cleaning) throws Exception {
         long begun = System.nanoTime();
         for (double cpu = 0;
                 cpu < WARMING_NANOS && System.nanoTime() - begun < WARMING_NANOS_MAX; ) {
-            cpu += one(way, work).cpu();
+            cpu += measureRound(library, work).cpu();
             cleaning.run();
         }
     }
 
-    private static Measurement one(Way way, Work work) throws Exception {
+    private static Measurement measureRound(DataAccess library, Work work) throws Exception {
         var calls = new double[work.calls()];
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long cpu = THREADS.getCurrentThreadCpuTime();
         long begun = System.nanoTime();
         long last = begun;
         for (int i = 0; i < calls.length; i++) {
-            work.call().run(way, i);
+            work.call().run(library, i);
             long now = System.nanoTime();
             calls[i] = now - last;
             last = now;
@@ -80,21 +82,21 @@ record Measurement(double cpu, double time, double bytes, double[] calls) {
 
     private static Measurement median(List<Measurement> all) {
         return new Measurement(
-                part(0.5, all.stream().mapToDouble(Measurement::cpu)),
-                part(0.5, all.stream().mapToDouble(Measurement::time)),
-                part(0.5, all.stream().mapToDouble(Measurement::bytes)),
+                quantile(0.5, all.stream().mapToDouble(Measurement::cpu)),
+                quantile(0.5, all.stream().mapToDouble(Measurement::time)),
+                quantile(0.5, all.stream().mapToDouble(Measurement::bytes)),
                 all.stream().flatMapToDouble(each -> Arrays.stream(each.calls())).toArray());
     }
 
     /** The p99 latency in nanoseconds. */
-    double slowest() {
-        return part(0.99, Arrays.stream(calls));
+    double p99() {
+        return quantile(0.99, Arrays.stream(calls));
     }
 
     /** The given quantile of the values. */
-    private static double part(double part, DoubleStream values) {
+    private static double quantile(double fraction, DoubleStream values) {
         var sorted = values.sorted().toArray();
-        return sorted[(int) (sorted.length * part)];
+        return sorted[(int) (sorted.length * fraction)];
     }
 
     /**
@@ -107,7 +109,7 @@ record Measurement(double cpu, double time, double bytes, double[] calls) {
     /** One call to a database, by its number in the round. */
     @FunctionalInterface
     interface Call {
-        void run(Way way, int number) throws Exception;
+        void run(DataAccess library, int number) throws Exception;
     }
 
     /** Restores the table. */

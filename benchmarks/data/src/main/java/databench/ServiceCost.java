@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * Measures a service's CPU time per request that reads one row, through a data access object and
  * through JDBC in the same handler. {@code wrk} loads both in turn, from its own process.
  */
-record ServiceCost(ItemDao items, JdbcWay jdbc, long firstId) {
+record ServiceCost(ItemDao items, JdbcAccess jdbc, long firstId) {
 
     private static final OperatingSystemMXBean SYSTEM =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();

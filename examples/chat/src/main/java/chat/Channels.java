@@ -23,31 +23,31 @@ public final class Channels implements Chat {
     public Source<Event> channel(int channel, String name, Source<Message> messages) {
         return Source.from(
                 sink -> {
-                    var heard = enter(channel);
-                    Thread.startVirtualThread(() -> listen(channel, name, messages, heard));
+                    var inbox = enter(channel);
+                    Thread.startVirtualThread(() -> listen(channel, name, messages, inbox));
                     try {
-                        for (var event = heard.take(); event != LEFT; event = heard.take()) {
+                        for (var event = inbox.take(); event != LEFT; event = inbox.take()) {
                             sink.put(event);
                         }
                     } finally {
-                        leave(channel, heard);
+                        leave(channel, inbox);
                         tell(channel, new Event(name, "has left"));
                     }
                 });
     }
 
     private void listen(
-            int channel, String name, Source<Message> messages, BlockingQueue<Event> heard) {
+            int channel, String name, Source<Message> messages, BlockingQueue<Event> inbox) {
         try (messages) {
             for (var message : messages) {
                 tell(channel, new Event(name, message.text()));
             }
         } catch (ServiceException refused) {
             // Tell the sender why the message was rejected, if still connected.
-            heard.offer(new Event("", String.valueOf(refused.getMessage())));
+            inbox.offer(new Event("", String.valueOf(refused.getMessage())));
         } finally {
-            while (!heard.offer(LEFT)) {
-                heard.poll();
+            while (!inbox.offer(LEFT)) {
+                inbox.poll();
             }
         }
     }
@@ -56,30 +56,30 @@ public final class Channels implements Chat {
 
     /** Adds within {@code compute}, or the last person to leave could remove the set meanwhile. */
     BlockingQueue<Event> enter(int channel) {
-        var heard = new ArrayBlockingQueue<Event>(UNREAD_MAX);
+        var inbox = new ArrayBlockingQueue<Event>(UNREAD_MAX);
         channels.compute(
                 channel,
                 (_, present) -> {
                     Set<BlockingQueue<Event>> people =
                             present == null ? ConcurrentHashMap.newKeySet() : present;
-                    people.add(heard);
+                    people.add(inbox);
                     return people;
                 });
-        return heard;
+        return inbox;
     }
 
-    void leave(int channel, BlockingQueue<Event> heard) {
+    void leave(int channel, BlockingQueue<Event> inbox) {
         channels.computeIfPresent(
                 channel,
                 (_, people) -> {
-                    people.remove(heard);
+                    people.remove(inbox);
                     return people.isEmpty() ? null : people;
                 });
     }
 
     /** A reader who is too slow misses events. */
     void tell(int channel, Event event) {
-        channels.getOrDefault(channel, Set.of()).forEach(heard -> heard.offer(event));
+        channels.getOrDefault(channel, Set.of()).forEach(inbox -> inbox.offer(event));
     }
 
     public static void main(String[] args) {

@@ -63,10 +63,10 @@ class ChatTest {
     private static int missedEvents(Channels channels) {
         var missed = 0;
         for (var visit = 0; visit < 100_000; visit++) {
-            var heard = channels.enter(7);
+            var inbox = channels.enter(7);
             channels.tell(7, new Event("Ann", "hi"));
-            missed += heard.isEmpty() ? 1 : 0;
-            channels.leave(7, heard);
+            missed += inbox.isEmpty() ? 1 : 0;
+            channels.leave(7, inbox);
         }
         return missed;
     }

@@ -22,17 +22,17 @@ import java.util.Properties;
  */
 final class NodeFile {
 
-    private static final String ENDING = ".node";
+    private static final String SUFFIX = ".node";
     private static final String METADATA = "metadata.";
 
     private NodeFile() {}
 
     /** The file name, such as {@code usersvc@usersvc-17.node}, with special characters encoded. */
     static String name(String service, String nodeId) {
-        return beginning(service) + encoded(nodeId) + ENDING;
+        return prefix(service) + encoded(nodeId) + SUFFIX;
     }
 
-    private static String beginning(String service) {
+    private static String prefix(String service) {
         return encoded(service) + "@";
     }
 
@@ -41,11 +41,11 @@ final class NodeFile {
     }
 
     static boolean isOf(String service, Path file) {
-        return isNode(file) && file.getFileName().toString().startsWith(beginning(service));
+        return isNode(file) && file.getFileName().toString().startsWith(prefix(service));
     }
 
     static boolean isNode(Path file) {
-        return file.getFileName().toString().endsWith(ENDING);
+        return file.getFileName().toString().endsWith(SUFFIX);
     }
 
     static String service(Path file) {

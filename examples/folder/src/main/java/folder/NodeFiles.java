@@ -30,11 +30,11 @@ record NodeFiles(Path folder, Lease lease, Ticker ticker)
     @Override
     public void write(Service single) {
         var file = file(single);
-        var unseen = folder.resolve(file.getFileName() + ".new");
+        var tempFile = folder.resolve(file.getFileName() + ".new");
         try {
-            Files.writeString(unseen, NodeFile.text(single.version(), single.nodes().getFirst()));
-            Files.setLastModifiedTime(unseen, FileTime.from(ticker.now()));
-            Files.move(unseen, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(tempFile, NodeFile.text(single.version(), single.nodes().getFirst()));
+            Files.setLastModifiedTime(tempFile, FileTime.from(ticker.now()));
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failure) {
             throw unreachable(failure);
         }
@@ -72,7 +72,7 @@ record NodeFiles(Path folder, Lease lease, Ticker ticker)
     @Override
     public List<Service> read(String name) {
         return MicroForm.restored(
-                living().stream()
+                liveFiles().stream()
                         .filter(file -> NodeFile.isOf(name, file))
                         .flatMap(file -> NodeFile.parse(name, text(file)).stream())
                         .toList());
@@ -91,11 +91,11 @@ record NodeFiles(Path folder, Lease lease, Ticker ticker)
 
     @Override
     public List<String> names() {
-        return living().stream().map(NodeFile::service).distinct().sorted().toList();
+        return liveFiles().stream().map(NodeFile::service).distinct().sorted().toList();
     }
 
     /** The files of live nodes, sorted, so that an unchanged folder gives an equal list. */
-    private List<Path> living() {
+    private List<Path> liveFiles() {
         try (var files = Files.list(folder)) {
             return files.filter(NodeFile::isNode).filter(this::isAlive).sorted().toList();
         } catch (IOException failure) {

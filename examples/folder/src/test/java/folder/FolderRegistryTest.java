@@ -37,7 +37,7 @@ class FolderRegistryTest {
     private static final Service USERS =
             Service.of("usersvc", List.of(new Node("a", "http://127.0.0.1:6060", Map.of())));
 
-    @TempDir private Path above;
+    @TempDir private Path tempDir;
 
     private final ManualTicker ticker = new ManualTicker();
     private final List<Registry> registries = new ArrayList<>();
@@ -54,10 +54,10 @@ class FolderRegistryTest {
     }
 
     @Test
-    void aNodeThatWritesNothingMoreIsGoneWhenItsLeaseEnds() throws InterruptedException {
+    void aNodeThatStopsRenewingExpiresAfterItsTtl() throws InterruptedException {
         var dead = new ManualTicker();
-        open(above, dead).register(USERS);
-        var registry = open(above, ticker);
+        open(tempDir, dead).register(USERS);
+        var registry = open(tempDir, ticker);
         ticker.advance(LEASE.ttl().minusMillis(1));
         assertThat(registry.lookup("usersvc")).containsExactly(USERS);
         ticker.advance(Duration.ofMillis(1));
@@ -67,8 +67,8 @@ class FolderRegistryTest {
 
     @Test
     void aFileThatIsLostIsWrittenAgain() throws IOException, InterruptedException {
-        open(above, ticker).register(USERS);
-        var file = above.resolve("usersvc@a.node");
+        open(tempDir, ticker).register(USERS);
+        var file = tempDir.resolve("usersvc@a.node");
         Files.delete(file);
         ticker.awaitSleepers(1);
         ticker.advance(LEASE.interval());
@@ -76,13 +76,13 @@ class FolderRegistryTest {
     }
 
     @Test
-    void whileTheFolderIsAwayLookUpsFailAndWatchesKeepWhatTheySaw() throws Exception {
-        var folder = Files.createDirectory(above.resolve("nodes"));
+    void whileTheFolderIsMissingLookupsFailAndWatchesKeepTheirNodes() throws Exception {
+        var folder = Files.createDirectory(tempDir.resolve("nodes"));
         var registry = open(folder, ticker);
         registry.register(USERS);
         try (var watch = registry.watch("usersvc")) {
             assertThat(watch.next()).contains(List.of(USERS));
-            Files.move(folder, above.resolve("away"));
+            Files.move(folder, tempDir.resolve("away"));
             assertThatThrownBy(() -> registry.lookup("usersvc"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(folder.toString());
@@ -91,7 +91,7 @@ class FolderRegistryTest {
                             registry.workers().stream()
                                     .allMatch(each -> each.failingSince().isPresent()));
 
-            Files.move(above.resolve("away"), folder);
+            Files.move(tempDir.resolve("away"), folder);
             var moved = new Node("b", "http://127.0.0.1:6061", Map.of());
             registry.register(USERS.withNodes(List.of(moved)));
             var next = new FutureTask<>(watch::next);
@@ -112,19 +112,19 @@ class FolderRegistryTest {
     }
 
     @Test
-    void whatNobodyOfUsWroteIsPassedOver() throws IOException {
-        Files.writeString(above.resolve("usersvc@b.node"), "half a");
-        Files.writeString(above.resolve("usersvc@c.node"), "id=c\\u00zz");
-        Files.writeString(above.resolve("README"), "nodes are here");
-        var registry = open(above, ticker);
+    void malformedAndUnrelatedFilesAreIgnored() throws IOException {
+        Files.writeString(tempDir.resolve("usersvc@b.node"), "half a");
+        Files.writeString(tempDir.resolve("usersvc@c.node"), "id=c\\u00zz");
+        Files.writeString(tempDir.resolve("README"), "nodes are here");
+        var registry = open(tempDir, ticker);
         registry.register(USERS);
         assertThat(registry.lookup("usersvc")).containsExactly(USERS);
     }
 
     @Test
-    void namesMayHoldWhatNoFileMay() {
+    void namesMayContainCharactersThatFileNamesCannot() {
         var service = Service.of("../a@b", List.of(new Node("c/d", "http://h", Map.of())));
-        var registry = open(above, ticker);
+        var registry = open(tempDir, ticker);
         registry.register(service);
         assertThat(registry.list()).containsExactly("../a@b");
         assertThat(registry.lookup("../a@b")).containsExactly(service);
@@ -143,10 +143,12 @@ class FolderRegistryTest {
                 .hasMessage("GDD_FOLDER_PATH is empty, but must name the folder");
         var settings =
                 Settings.load(
-                        new String[0], Map.of("MICRO_REGISTRY_ADDRESS", above.toString()), above);
+                        new String[0],
+                        Map.of("MICRO_REGISTRY_ADDRESS", tempDir.toString()),
+                        tempDir);
         try (var registry = plugin.open(settings)) {
             registry.register(USERS);
-            assertThat(above.resolve("usersvc@a.node")).exists();
+            assertThat(tempDir.resolve("usersvc@a.node")).exists();
         }
     }
 }

@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
 @Timeout(120)
 class PingTest {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final int redisPort = FreePort.find();
     private final Map<String, String> environment =
@@ -36,14 +36,14 @@ class PingTest {
                     "GDD_REGISTRY", "memory");
 
     @Test
-    void tenLinesAlternateBetweenTwoProvidersAndSigtermTakesAnEntryAway() throws Exception {
+    void callsAlternateBetweenTwoProvidersAndSigtermDeregistersOne() throws Exception {
         var first = ":" + FreePort.find();
         var second = ":" + FreePort.find();
         try (var _ = redis();
                 var one = Program.java(Provider.class, environment, first, "1");
                 var two = Program.java(Provider.class, environment, second, "2");
                 var list = new RedisDriver(settings(), Ticker.system(), new SplittableRandom(1))) {
-            eventually(SOON, () -> list.get().size() == 2 && listens(first) && listens(second));
+            eventually(TIMEOUT, () -> list.get().size() == 2 && listens(first) && listens(second));
             try (var consumer = Program.java(Consumer.class, environment)) {
                 assertThat(consumer.status()).isZero();
                 var lines = consumer.text().lines().filter(line -> line.contains("Pro")).toList();
@@ -69,7 +69,7 @@ class PingTest {
                 var one = Program.java(Provider.class, environment, port, "1");
                 var list = new RedisDriver(settings(), Ticker.system(), new SplittableRandom(1));
                 var gosd = new Gosd(settings(), Ticker.system())) {
-            eventually(SOON, () -> list.get().size() == 1 && listens(port));
+            eventually(TIMEOUT, () -> list.get().size() == 1 && listens(port));
             gosd.start("consumer", "http://localhost:fake", list);
             assertThat(gosd.iterateServiceRoute("provider")).isEqualTo("http://localhost" + port);
             assertThat(one.process().isAlive()).isTrue();
@@ -81,7 +81,7 @@ class PingTest {
         var command =
                 List.of(server, "--port", "" + redisPort, "--bind", "127.0.0.1", "--save", "");
         var started = Program.start(command, Map.of());
-        eventually(SOON, () -> listens(":" + redisPort));
+        eventually(TIMEOUT, () -> listens(":" + redisPort));
         return started;
     }
 

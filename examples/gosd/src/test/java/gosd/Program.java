@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A program that runs beside the test, with what it prints in a file. */
-record Program(Process process, Path printed) implements AutoCloseable {
+record Program(Process process, Path outputFile) implements AutoCloseable {
 
     static Program start(List<String> command, Map<String, String> environment) throws IOException {
-        var printed = Files.createTempFile("doudou-gosd-", ".log");
+        var outputFile = Files.createTempFile("doudou-gosd-", ".log");
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
-        builder.redirectErrorStream(true).redirectOutput(printed.toFile());
-        return new Program(builder.start(), printed);
+        builder.redirectErrorStream(true).redirectOutput(outputFile.toFile());
+        return new Program(builder.start(), outputFile);
     }
 
     static Program java(Class<?> main, Map<String, String> environment, String... arguments)
@@ -30,7 +30,7 @@ record Program(Process process, Path printed) implements AutoCloseable {
     }
 
     String text() throws IOException {
-        return Files.readString(printed);
+        return Files.readString(outputFile);
     }
 
     /** The exit status. */
@@ -41,6 +41,6 @@ record Program(Process process, Path printed) implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroyForcibly();
-        Files.deleteIfExists(printed);
+        Files.deleteIfExists(outputFile);
     }
 }

@@ -16,47 +16,47 @@ final class Documents {
     private Documents() {}
 
     /** The outcome of a call: its result, or an error. */
-    private record Answer(byte[] id, byte @Nullable [] result, int code, String message) {}
+    private record JsonRpcResponse(byte[] id, byte @Nullable [] result, int code, String message) {}
 
     static byte[] result(byte[] id, byte[] json) {
-        return JsonWriter.write(Documents::write, new Answer(id, json, 0, ""));
+        return JsonWriter.write(Documents::write, new JsonRpcResponse(id, json, 0, ""));
     }
 
     static byte[] error(byte @Nullable [] id, int code, String message) {
         var known = id == null ? NULL : id;
-        return JsonWriter.write(Documents::write, new Answer(known, null, code, message));
+        return JsonWriter.write(Documents::write, new JsonRpcResponse(known, null, code, message));
     }
 
-    private static void write(JsonWriter out, Answer answer) {
+    private static void write(JsonWriter out, JsonRpcResponse response) {
         out.beginObject();
         out.name("jsonrpc");
         out.value("2.0");
-        if (answer.result != null) {
+        if (response.result != null) {
             out.name("result");
-            out.raw(answer.result);
+            out.raw(response.result);
         } else {
             out.name("error");
             out.beginObject();
             out.name("code");
-            out.value((long) answer.code);
+            out.value((long) response.code);
             out.name("message");
-            out.value(answer.message);
+            out.value(response.message);
             out.endObject();
         }
         out.name("id");
-        out.raw(answer.id);
+        out.raw(response.id);
         out.endObject();
     }
 
     /** Notifications get no response. */
-    static Reply reply(List<byte[]> answers, boolean isList) {
-        if (answers.isEmpty()) {
+    static Reply reply(List<byte[]> responses, boolean isBatch) {
+        if (responses.isEmpty()) {
             return new Reply.Whole(204, HeaderList.of(), new byte[0], HeaderList.of());
         }
         var json =
-                isList
-                        ? JsonWriter.write((out, all) -> out.list(all, JsonWriter::raw), answers)
-                        : answers.getFirst();
+                isBatch
+                        ? JsonWriter.write((out, all) -> out.list(all, JsonWriter::raw), responses)
+                        : responses.getFirst();
         return Reply.of("application/json", json);
     }
 }

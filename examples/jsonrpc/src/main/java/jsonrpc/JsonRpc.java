@@ -25,12 +25,12 @@ import java.util.Map;
 final class JsonRpc implements Protocol.Server {
 
     private static final String PATH = "/jsonrpc";
-    private static final int NOT_JSON = -32700;
-    private static final int NO_CALL = -32600;
-    private static final int NO_METHOD = -32601;
-    private static final int WRONG_PARAMS = -32602;
-    private static final int FAILED = -32000;
-    private static final byte[] NOTHING = {'{', '}'};
+    private static final int PARSE_ERROR = -32700;
+    private static final int INVALID_REQUEST = -32600;
+    private static final int METHOD_NOT_FOUND = -32601;
+    private static final int INVALID_PARAMS = -32602;
+    private static final int SERVER_ERROR = -32000;
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final Served application;
 
@@ -47,24 +47,25 @@ final class JsonRpc implements Protocol.Server {
 
     @Override
     public Reply answer(Incoming request) throws Exception {
-        var answers = new ArrayList<byte[]>();
+        var responses = new ArrayList<byte[]>();
         var content = request.content();
         try {
-            var isList = new String(content, UTF_8).stripLeading().startsWith("[");
-            var calls = isList ? JsonParts.ofList(content) : List.of(content);
+            var isBatch = new String(content, UTF_8).stripLeading().startsWith("[");
+            var calls = isBatch ? JsonParts.ofList(content) : List.of(content);
             if (calls.isEmpty()) {
-                return Documents.reply(List.of(Documents.error(null, NO_CALL, "no calls")), false);
+                return Documents.reply(
+                        List.of(Documents.error(null, INVALID_REQUEST, "no calls")), false);
             }
             for (var call : calls) {
-                var isNoObject = isList && call[0] != '{';
-                var answer = answer(request, isNoObject ? Map.of() : JsonParts.ofObject(call));
-                if (answer != null) {
-                    answers.add(answer);
+                var isNoObject = isBatch && call[0] != '{';
+                var response = answer(request, isNoObject ? Map.of() : JsonParts.ofObject(call));
+                if (response != null) {
+                    responses.add(response);
                 }
             }
-            return Documents.reply(answers, isList);
+            return Documents.reply(responses, isBatch);
         } catch (IllegalArgumentException broken) {
-            return Documents.reply(List.of(Documents.error(null, NOT_JSON, "not JSON")), false);
+            return Documents.reply(List.of(Documents.error(null, PARSE_ERROR, "not JSON")), false);
         }
     }
 
@@ -73,11 +74,13 @@ final class JsonRpc implements Protocol.Server {
         var id = call.get("id");
         var method = call.get("method");
         if (method == null) {
-            return Documents.error(id, NO_CALL, "the method is missing");
+            return Documents.error(id, INVALID_REQUEST, "the method is missing");
         }
         var procedure = application.procedure(JsonParts.text(method));
         if (procedure == null || procedure.takesStream() || procedure.givesStream()) {
-            return id == null ? null : Documents.error(id, NO_METHOD, "there is no such method");
+            return id == null
+                    ? null
+                    : Documents.error(id, METHOD_NOT_FOUND, "there is no such method");
         }
         var outcome = procedure.call(request.call(Value.json(argument(call.get("params")))));
         return id == null ? null : document(id, outcome);
@@ -88,23 +91,23 @@ final class JsonRpc implements Protocol.Server {
     /** The argument: the object of named parameters, or the first element of a list. */
     private static byte[] argument(byte @Nullable [] params) {
         if (params == null) {
-            return NOTHING;
+            return EMPTY_OBJECT;
         }
         var values = params[0] == '[' ? JsonParts.ofList(params) : List.of(params);
-        return values.isEmpty() ? NOTHING : values.getFirst();
+        return values.isEmpty() ? EMPTY_OBJECT : values.getFirst();
     }
 
     private static byte[] document(byte[] id, Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done done -> Documents.result(id, done.value().json());
             case Outcome.Failed failed -> {
-                var isWrong = failed.fault().status() == 400;
-                var code = isWrong ? WRONG_PARAMS : FAILED;
+                var isBadRequest = failed.fault().status() == 400;
+                var code = isBadRequest ? INVALID_PARAMS : SERVER_ERROR;
                 yield Documents.error(id, code, failed.fault().detail());
             }
             case Outcome.Streaming streaming -> {
                 streaming.values().close();
-                yield Documents.error(id, FAILED, "the method streams");
+                yield Documents.error(id, SERVER_ERROR, "the method streams");
             }
         };
     }

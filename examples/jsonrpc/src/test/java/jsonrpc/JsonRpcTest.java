@@ -94,7 +94,7 @@ class JsonRpcTest {
     }
 
     @Test
-    void whatIsNoCallIsSaid() throws Exception {
+    void invalidRequestsGetTheStandardErrorCodes() throws Exception {
         assertThat(post("{\"method\":").body()).contains("\"code\":-32700", "\"id\":null");
         assertThat(post("{\"id\":1}").body()).contains("\"code\":-32600");
         assertThat(post("{\"method\":\"Greeter.Nope\",\"id\":1}").body())
@@ -102,7 +102,7 @@ class JsonRpcTest {
     }
 
     @Test
-    void severalCallsAreAnsweredInOneListWithoutThoseThatWantNoAnswer() throws Exception {
+    void aBatchResponseOmitsNotifications() throws Exception {
         var calls = call("\"a\"", ",\"id\":1") + "," + call("\"b\"", "");
         assertThat(post("[" + calls + "]").body())
                 .isEqualTo("[{\"jsonrpc\":\"2.0\",\"result\":\"Hello a\",\"id\":1}]");

@@ -44,7 +44,7 @@ class LoansTest {
     }
 
     @Test
-    void aTokenOfTheIssuerSaysWhoBorrowsABook() throws Exception {
+    void aBearerTokenIdentifiesTheBorrower() throws Exception {
         // region: issuer
         try (var issuer = TokenIssuer.start();
                 var app = Application.with(settings(issuer));

@@ -20,7 +20,7 @@ import java.util.Optional;
 class OwnLoginTest {
 
     @Test
-    void aBadgeSaysWhoCalls() throws IOException, InterruptedException {
+    void aBadgeHeaderIdentifiesTheCaller() throws IOException, InterruptedException {
         var badges = Map.of("4711", Caller.named("grace").withRoles("librarian"));
         var settings =
                 Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Applications of this process that find each other by gossip, on loopback. */
 public final class Cluster implements AutoCloseable {
 
-    private static final Duration FOUND_MAX = Duration.ofSeconds(10);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(10);
 
     private final int seed = freePort();
     private final Deque<Application> members = new ArrayDeque<>();
@@ -47,7 +47,7 @@ public final class Cluster implements AutoCloseable {
     /** Calls until {@code count} different nodes have responded, and returns them. */
     public static List<String> nodes(int count, Supplier<String> call) throws InterruptedException {
         var time = Ticker.system();
-        var endNanos = time.nanos() + FOUND_MAX.toNanos();
+        var endNanos = time.nanos() + DISCOVERY_TIMEOUT.toNanos();
         var found = new TreeSet<String>();
         while (found.size() < count) {
             if (time.nanos() > endNanos) {

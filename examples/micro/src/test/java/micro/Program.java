@@ -32,8 +32,8 @@ public record Program(Process process, BufferedReader output) implements AutoClo
 
     /** A service on any free port of this machine. */
     public static Program serve(Class<?> main, String... more) {
-        var place = Stream.of("--host", "127.0.0.1", "--port", "0");
-        return start(main, Stream.concat(place, Arrays.stream(more)).toArray(String[]::new));
+        var hostAndPort = Stream.of("--host", "127.0.0.1", "--port", "0");
+        return start(main, Stream.concat(hostAndPort, Arrays.stream(more)).toArray(String[]::new));
     }
 
     /** Waits until the program logs its address. */
@@ -43,15 +43,15 @@ public record Program(Process process, BufferedReader output) implements AutoClo
 
     /** Waits for a line in which the pattern is found. */
     public Matcher expect(String pattern) throws IOException {
-        var said = new StringBuilder();
+        var log = new StringBuilder();
         for (var line = output.readLine(); line != null; line = output.readLine()) {
             var found = Pattern.compile(pattern).matcher(line);
             if (found.find()) {
                 return found;
             }
-            said.append(line).append('\n');
+            log.append(line).append('\n');
         }
-        throw new AssertionError("the program ended without \"" + pattern + "\": " + said);
+        throw new AssertionError("the program ended without \"" + pattern + "\": " + log);
     }
 
     /** Sends SIGTERM. */

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** A program that signs up, and places orders until the sales service has counted one. */
 final class Customer {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private Customer() {}
 
@@ -34,11 +34,11 @@ final class Customer {
         var orders = OrderServiceClient.of(app.client("ordersvc"));
         var sales = SalesServiceClient.of(app.client("salessvc"));
         var tea = new Line("tea", 2, new BigDecimal("1.50"));
-        var id = answered(() -> users.signUp("Ada", 36));
-        var turnover = answered(sales::getTurnover);
+        var id = withRetry(() -> users.signUp("Ada", 36));
+        var turnover = withRetry(sales::getTurnover);
         // The publisher may not know of the subscription yet, so early events can be lost.
         for (int i = 0; i < 100 && turnover.orders() == 0; i++) {
-            answered(() -> orders.placeOrder(List.of(tea), id));
+            withRetry(() -> orders.placeOrder(List.of(tea), id));
             Ticker.system().sleep(Duration.ofMillis(100));
             turnover = sales.getTurnover();
         }
@@ -49,9 +49,9 @@ final class Customer {
     }
 
     /** Retries the call, because a service is discovered shortly after it starts. */
-    private static <T> T answered(Supplier<T> call) throws InterruptedException {
+    private static <T> T withRetry(Supplier<T> call) throws InterruptedException {
         var time = Ticker.system();
-        var endNanos = time.nanos() + PATIENCE.toNanos();
+        var endNanos = time.nanos() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return call.get();

@@ -35,12 +35,12 @@ import java.util.concurrent.ConcurrentHashMap;
 class OneLineTest {
 
     /** The example's settings, adapted for services in separate processes. */
-    private static final Map<String, String> APART =
+    private static final Map<String, String> SEPARATE_PROCESSES =
             Map.of("GDD_REGISTRY", "gossip", "GDD_BROKER", "http", "GDD_TRANSPORT", "http");
 
-    private static final String BOUGHT = "3.00 for each order";
+    private static final String EXPECTED_OUTPUT = "3.00 for each order";
 
-    private static final Duration SHORT = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @TempDir private Path folder;
 
@@ -48,14 +48,14 @@ class OneLineTest {
     private final List<Process> servers = new ArrayList<>();
     private final Map<String, ShopProcess> services = new ConcurrentHashMap<>();
 
-    private List<String> place = List.of();
+    private List<String> commandPrefix = List.of();
 
     @AfterEach
     void end() throws IOException, InterruptedException {
         stop(services.values().stream().map(ShopProcess::process).toList());
         stop(servers);
-        if (!place.isEmpty()) {
-            run("ip", "netns", "delete", place.get(3));
+        if (!commandPrefix.isEmpty()) {
+            run("ip", "netns", "delete", commandPrefix.get(3));
         }
     }
 
@@ -67,66 +67,68 @@ class OneLineTest {
     }
 
     @Test
-    void servicesMeetByGossipAndPublishOverHttp() throws Exception {
-        assertThat(bought("GDD_REGISTRY=gossip")).isEqualTo(BOUGHT);
+    void discoveryUsesGossipAndEventsUseHttp() throws Exception {
+        assertThat(customerOutput("GDD_REGISTRY=gossip")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetByMulticastDns() throws Exception {
-        place = lonelyHost();
-        assertThat(bought("GDD_REGISTRY=mdns")).isEqualTo(BOUGHT);
+    void discoveryUsesMulticastDns() throws Exception {
+        commandPrefix = networkNamespace();
+        assertThat(customerOutput("GDD_REGISTRY=mdns")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetInConsul() throws Exception {
+    void discoveryUsesConsul() throws Exception {
         startConsul();
-        assertThat(bought("GDD_REGISTRY=consul")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_REGISTRY=consul")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetInEtcd() throws Exception {
+    void discoveryUsesEtcd() throws Exception {
         startEtcd();
-        assertThat(bought("GDD_REGISTRY=etcd")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_REGISTRY=etcd")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetInZooKeeper() throws Exception {
+    void discoveryUsesZooKeeper() throws Exception {
         try (var server = new TestingServer()) {
             addresses.put("GDD_REGISTRY_ADDRESS", server.getConnectString());
-            assertThat(bought("GDD_REGISTRY=zookeeper")).isEqualTo(BOUGHT);
+            assertThat(customerOutput("GDD_REGISTRY=zookeeper")).isEqualTo(EXPECTED_OUTPUT);
         }
     }
 
     @Test
-    void servicesMeetInEureka() throws Exception {
+    void discoveryUsesEureka() throws Exception {
         startEureka();
-        assertThat(bought("GDD_REGISTRY=eureka")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_REGISTRY=eureka")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetOverNatsWhichKeepsMessagesAndPassesCalls() throws Exception {
+    void natsIsRegistryBrokerAndTransport() throws Exception {
         startNats("GDD_REGISTRY_ADDRESS", "GDD_BROKER_ADDRESS", "GDD_TRANSPORT_ADDRESS");
-        assertThat(bought("GDD_REGISTRY=nats", "GDD_BROKER=nats", "GDD_TRANSPORT=nats"))
-                .isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_REGISTRY=nats", "GDD_BROKER=nats", "GDD_TRANSPORT=nats"))
+                .isEqualTo(EXPECTED_OUTPUT);
     }
 
     /** DNS cannot store the subscriptions that the {@code http} broker registers. */
     @Test
-    void servicesMeetInDns() throws Exception {
+    void discoveryUsesDns() throws Exception {
         startNats("GDD_BROKER_ADDRESS");
         addresses.put("GDD_BROKER", "nats");
         var port = FreePort.find();
         addresses.put("GDD_REGISTRY_ADDRESS", "127.0.0.1:" + port);
         addresses.put("GDD_DNS_URL", "http://{service}.test.:6060");
-        begin("GDD_REGISTRY=dns");
+        startServices("GDD_REGISTRY=dns");
         startDns(port);
-        assertThat(lastLine(builder(Customer.class, "customer", "0", "0"))).isEqualTo(BOUGHT);
+        assertThat(lastLine(builder(Customer.class, "customer", "0", "0")))
+                .isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void servicesMeetInRedisAndMessagesGoThroughIt() throws Exception {
+    void redisIsRegistryAndBroker() throws Exception {
         startRedis("GDD_REGISTRY_ADDRESS", "GDD_BROKER_ADDRESS");
-        assertThat(bought("GDD_REGISTRY=redis", "GDD_BROKER=redis")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_REGISTRY=redis", "GDD_BROKER=redis"))
+                .isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
@@ -137,55 +139,56 @@ class OneLineTest {
         var file = Files.writeString(folder.resolve("mqtt"), lines);
         addresses.put("GDD_BROKER_ADDRESS", "127.0.0.1:" + port);
         start(program, "-c", file.toString());
-        assertThat(bought("GDD_BROKER=mqtt")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_BROKER=mqtt")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void messagesAreKeptByPubsub() throws Exception {
+    void messagesGoThroughPubsub() throws Exception {
         var address = "127.0.0.1:" + FreePort.find();
         addresses.put("PUBSUB_EMULATOR_HOST", address);
         addresses.put("GDD_PUBSUB_PROJECT", "shop");
         start(RequiredTool.go("pubsub-server").require().toString(), address);
-        assertThat(bought("GDD_BROKER=pubsub")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_BROKER=pubsub")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void messagesGoThroughNatsThatKeepsNothing() throws Exception {
+    void messagesGoThroughCoreNats() throws Exception {
         startNats("GDD_BROKER_ADDRESS");
         addresses.put("GDD_NATS_DELIVERY", "core");
-        assertThat(bought("GDD_BROKER=nats")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_BROKER=nats")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void rabbitmqKeepsMessagesAndPassesCalls() throws Exception {
+    void rabbitmqIsBrokerAndTransport() throws Exception {
         RequiredTool.debian("rabbitmq-server").require();
         startScript("rabbitmq", 2, "GDD_BROKER_ADDRESS", "GDD_TRANSPORT_ADDRESS");
-        assertThat(bought("GDD_BROKER=rabbitmq", "GDD_TRANSPORT=rabbitmq")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_BROKER=rabbitmq", "GDD_TRANSPORT=rabbitmq"))
+                .isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void messagesAreKeptByKafka() throws Exception {
+    void messagesGoThroughKafka() throws Exception {
         startScript("kafka", 1, "GDD_BROKER_ADDRESS");
-        assertThat(bought("GDD_BROKER=kafka")).isEqualTo(BOUGHT);
+        assertThat(customerOutput("GDD_BROKER=kafka")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void callsAreThoseOfGrpc() throws Exception {
-        assertThat(bought("GDD_TRANSPORT=grpc")).isEqualTo(BOUGHT);
+    void callsUseTheGrpcTransport() throws Exception {
+        assertThat(customerOutput("GDD_TRANSPORT=grpc")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     @Test
-    void callsAreThoseOfBrowsersWhereTheyStream() throws Exception {
-        assertThat(bought("GDD_TRANSPORT=websocket")).isEqualTo(BOUGHT);
+    void callsUseTheWebSocketTransport() throws Exception {
+        assertThat(customerOutput("GDD_TRANSPORT=websocket")).isEqualTo(EXPECTED_OUTPUT);
     }
 
     /** Returns the customer's output when {@code .env} has these lines. */
-    private String bought(String... lines) throws Exception {
-        return lastLine(builder(Customer.class, "customer", "0", begin(lines)));
+    private String customerOutput(String... lines) throws Exception {
+        return lastLine(builder(Customer.class, "customer", "0", startServices(lines)));
     }
 
     /** Starts all services, and returns the port of the first member of their cluster. */
-    private String begin(String... lines) throws IOException {
+    private String startServices(String... lines) throws IOException {
         Files.writeString(folder.resolve(".env"), lines(lines));
         var seed = Integer.toString(FreePort.find());
         var programs =
@@ -201,7 +204,7 @@ class OneLineTest {
     /** The example's {@code .env}, with these lines replaced. */
     private static String lines(String... changed) throws IOException {
         var text = Files.readString(Path.of(".env"));
-        for (var line : APART.entrySet()) {
+        for (var line : SEPARATE_PROCESSES.entrySet()) {
             text = replaced(text, line.getKey(), line.getValue());
         }
         for (var line : changed) {
@@ -218,7 +221,7 @@ class OneLineTest {
     }
 
     private ProcessBuilder builder(Class<?> program, String name, String port, String seed) {
-        var command = new ArrayList<>(place);
+        var command = new ArrayList<>(commandPrefix);
         command.addAll(ShopProcess.command(program));
         // Processes on one machine need distinct names to be separate cluster members.
         command.addAll(List.of("--mem-name", name, "--mem-bind", "127.0.0.1", "--mem-port", port));
@@ -271,9 +274,9 @@ class OneLineTest {
     }
 
     private void awaitServer(int port) throws InterruptedException {
-        while (Reach.of("127.0.0.1:" + port, SHORT) != Reach.REACHED) {
+        while (Reach.of("127.0.0.1:" + port, POLL_INTERVAL) != Reach.REACHED) {
             assertThat(servers.getFirst().isAlive()).as("the server").isTrue();
-            Ticker.system().sleep(SHORT);
+            Ticker.system().sleep(POLL_INTERVAL);
         }
     }
 
@@ -361,7 +364,7 @@ class OneLineTest {
     }
 
     /** A separate network namespace, so that multicast packets reach no other host. */
-    private static List<String> lonelyHost() throws Exception {
+    private static List<String> networkNamespace() throws Exception {
         new RequiredTool("ip", "apt-get install iproute2").require();
         var name = "shop" + ProcessHandle.current().pid();
         var inside = List.of("ip", "netns", "exec", name);

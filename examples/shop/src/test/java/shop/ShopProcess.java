@@ -49,16 +49,16 @@ record ShopProcess(Process process, String address) implements AutoCloseable {
     }
 
     private static String address(Process process) throws IOException {
-        var said = new StringBuilder();
+        var log = new StringBuilder();
         var output = process.inputReader();
         for (var line = output.readLine(); line != null; line = output.readLine()) {
             var found = LISTENING.matcher(line);
             if (found.find()) {
                 return found.group(1);
             }
-            said.append(line).append('\n');
+            log.append(line).append('\n');
         }
-        throw new IllegalStateException("the program ended: " + said);
+        throw new IllegalStateException("the program ended: " + log);
     }
 
     /** Stops the program, and returns its exit status. */

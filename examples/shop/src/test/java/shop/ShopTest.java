@@ -42,7 +42,7 @@ class ShopTest {
     private static final Map<String, String> LOCAL =
             Map.of("GDD_HOST", "127.0.0.1", "GDD_PORT", "0");
 
-    private static final Duration FOUND_MAX = Duration.ofSeconds(10);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(10);
 
     @Test
     void oneProcessServesAllServices() {
@@ -54,7 +54,7 @@ class ShopTest {
     }
 
     @Test
-    void salesHearOfOrdersInTheSameProcess() throws InterruptedException {
+    void salesReceiveOrderEventsInTheSameProcess() throws InterruptedException {
         try (var shop = Shop.open(application(LOCAL)).start()) {
             assertThat(Customer.buy(shop)).isEqualTo("3.00 for each order");
         }
@@ -84,8 +84,8 @@ class ShopTest {
                 var orders = ShopProcess.start(Orders.class, member("orders", 0, port));
                 var caller = application(member("caller", 0, port))) {
             var orderService = OrderServiceClient.of(caller.client("ordersvc"));
-            awaitFound(() -> orderService.deleteOrder(UUID.randomUUID()));
-            awaitFound(() -> orderService.placeOrder(List.of(), -1));
+            awaitDiscovery(() -> orderService.deleteOrder(UUID.randomUUID()));
+            awaitDiscovery(() -> orderService.placeOrder(List.of(), -1));
             check(UserServiceClient.of(caller.client("usersvc")), orderService);
             assertThat(orders.stop()).isZero();
             assertThat(users.stop()).isZero();
@@ -165,17 +165,17 @@ class ShopTest {
     }
 
     /** Other nodes discover a service shortly after it starts. */
-    private static void awaitFound(Runnable call) {
-        eventually(FOUND_MAX, () -> isAnswered(call));
+    private static void awaitDiscovery(Runnable call) {
+        eventually(DISCOVERY_TIMEOUT, () -> isReachable(call));
     }
 
-    private static boolean isAnswered(Runnable call) {
+    private static boolean isReachable(Runnable call) {
         try {
             call.run();
             return true;
-        } catch (Fault answer) {
+        } catch (Fault fault) {
             // 5xx: the called service has not discovered its own dependency yet.
-            return answer.status() < 500;
+            return fault.status() < 500;
         } catch (Unreachable notYet) {
             return false;
         }

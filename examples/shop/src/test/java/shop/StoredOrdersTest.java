@@ -23,12 +23,12 @@ import java.util.List;
 class StoredOrdersTest {
 
     @Test
-    void theyAreInAFileWithoutAnyServer(@TempDir Path folder) {
+    void ordersPersistInAnH2File(@TempDir Path folder) {
         check("jdbc:h2:file:" + folder.resolve("orders"));
     }
 
     @Test
-    void theyAreInPostgresWhereOneLineSaysSo() {
+    void ordersPersistInPostgres() {
         try (var server = DatabaseServer.postgres()) {
             check(server.newDatabase());
         }

@@ -39,22 +39,22 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("operations")
-    void eachOperationAnswersAsDocumented(Documented each) throws Exception {
+    void eachOperationRespondsAsDocumented(Documented each) throws Exception {
         var operation = each.operation();
         var requests = each.requests();
         for (int i = 0; i < REQUESTS; i++) {
             var request = requests.of(operation);
             var response = HTTP.send(request, BodyHandlers.ofByteArray());
-            var shown = request + " " + new String(response.body());
+            var description = request + " " + new String(response.body());
 
             assertThat(
                             operation.succeedsWith(response.statusCode())
                                     || operation.id().equals("fail"))
-                    .as(response.statusCode() + " " + shown)
+                    .as(response.statusCode() + " " + description)
                     .isTrue();
-            if (operation.answersWithJson()) {
-                assertThat(each.document().problems(operation.answerSchema(), response.body()))
-                        .as(shown)
+            if (operation.respondsWithJson()) {
+                assertThat(each.document().problems(operation.responseSchema(), response.body()))
+                        .as(description)
                         .isEmpty();
             }
         }

@@ -56,29 +56,31 @@ final class DocumentRelay {
     /**
      * Generates and compiles interfaces from the documents of all services.
      *
-     * @param ending the file name suffix, which selects the OpenAPI version
+     * @param suffix the file name suffix, which selects the OpenAPI version
      */
-    static DocumentRelay compile(String ending, Path folder) throws IOException {
+    static DocumentRelay compile(String suffix, Path folder) throws IOException {
         var files = new ArrayList<Path>();
         for (var name : SERVICES) {
-            var document = Path.of("target/classes/types", name + "Service" + ending);
-            var home = Files.createDirectories(folder.resolve(name.toLowerCase(Locale.ROOT)));
-            var packageName = home.getFileName().toString();
+            var document = Path.of("target/classes/types", name + "Service" + suffix);
+            var packageDir = Files.createDirectories(folder.resolve(name.toLowerCase(Locale.ROOT)));
+            var packageName = packageDir.getFileName().toString();
             var sources = DocumentSources.toCall(document.toUri(), packageName, EXACT);
             assertThat(sources.omissions()).isEmpty();
-            files.add(Files.writeString(home.resolve("Served.java"), served(packageName, name)));
+            files.add(
+                    Files.writeString(
+                            packageDir.resolve("Served.java"), served(packageName, name)));
             for (var file : sources.files().entrySet()) {
-                files.add(Files.writeString(home.resolve(file.getKey()), file.getValue()));
+                files.add(Files.writeString(packageDir.resolve(file.getKey()), file.getValue()));
             }
         }
         var compiler = ToolProvider.getSystemJavaCompiler();
-        var said = new StringWriter();
+        var compilerOutput = new StringWriter();
         try (var manager = compiler.getStandardFileManager(null, null, null)) {
             var options = List.of("-d", folder.toString(), "-classpath", classPath());
             var units = manager.getJavaFileObjectsFromPaths(files);
-            var task = compiler.getTask(said, manager, null, options, null, units);
+            var task = compiler.getTask(compilerOutput, manager, null, options, null, units);
             task.setProcessors(List.of(new DoudouProcessor()));
-            assertThat(task.call()).as(said::toString).isTrue();
+            assertThat(task.call()).as(compilerOutput::toString).isTrue();
         }
         var url = new URL[] {folder.toUri().toURL()};
         return new DocumentRelay(new URLClassLoader(url, DocumentRelay.class.getClassLoader()));
@@ -99,10 +101,10 @@ final class DocumentRelay {
     }
 
     /** Records the requests that reach the services, and their responses. */
-    Response remember(Request request, Handler next) throws Exception {
-        var whole = request.with(inMemory(request.body()));
-        sent.push(text(whole));
-        var response = next.handle(whole);
+    Response recordExchange(Request request, Handler next) throws Exception {
+        var buffered = request.with(inMemory(request.body()));
+        sent.push(text(buffered));
+        var response = next.handle(buffered);
         var read = inMemory(response);
         sent.push(text(read));
         if (response.body() instanceof Body.Stream stream) {
@@ -115,14 +117,14 @@ final class DocumentRelay {
     /** Checks that the relay forwards requests and responses exactly as it received them. */
     Response compare(Request request, Handler next) throws Exception {
         sent.clear();
-        var whole = request.with(inMemory(request.body()));
+        var buffered = request.with(inMemory(request.body()));
         Response response;
         try {
-            response = inMemory(next.handle(whole));
+            response = inMemory(next.handle(buffered));
         } finally {
-            assertThat(sent.peekLast()).isEqualTo(text(whole));
+            assertThat(sent.peekLast()).isEqualTo(text(buffered));
         }
-        assertThat(sent).containsExactly(text(response), text(whole));
+        assertThat(sent).containsExactly(text(response), text(buffered));
         return response;
     }
 

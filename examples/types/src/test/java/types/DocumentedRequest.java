@@ -118,8 +118,8 @@ final class DocumentedRequest {
 
     private static byte[] part(String name, boolean isFile, String text) {
         var file = isFile ? "; filename=\"a file.txt\"\r\nContent-Type: text/plain" : "";
-        var head = "Content-Disposition: form-data; name=\"" + name + "\"" + file;
-        return ("--" + BOUNDARY + "\r\n" + head + "\r\n\r\n" + text + "\r\n").getBytes(UTF_8);
+        var headers = "Content-Disposition: form-data; name=\"" + name + "\"" + file;
+        return ("--" + BOUNDARY + "\r\n" + headers + "\r\n\r\n" + text + "\r\n").getBytes(UTF_8);
     }
 
     private static boolean isFile(JsonNode schema) {

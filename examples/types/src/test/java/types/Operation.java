@@ -22,13 +22,13 @@ record Operation(String path, String verb, JsonNode node) {
     }
 
     /** The JSON pointer to the response schema in the document. */
-    String answerSchema() {
+    String responseSchema() {
         var escaped =
                 path.replace("~", "~0").replace("/", "~1").replace("{", "%7B").replace("}", "%7D");
         return "/paths/" + escaped + "/" + verb + "/responses/200/content/application~1json/schema";
     }
 
-    boolean answersWithJson() {
+    boolean respondsWithJson() {
         return node.at("/responses/200/content").has("application/json");
     }
 

@@ -215,7 +215,7 @@ class RoundTripTest {
     }
 
     @Test
-    void valuesThatAreThereAndThatAreNot() {
+    void presentAndAbsentValues() {
         assertThat(scalars.getBoxes(BOXES)).isEqualTo(BOXES);
         assertThat(scalars.getBoxes(NO_BOXES)).isEqualTo(NO_BOXES);
         assertThat(scalars.putBoxes(BOXES)).isEqualTo(BOXES);
@@ -248,7 +248,7 @@ class RoundTripTest {
     }
 
     @Test
-    void everyWayToHoldSeveralValues() {
+    void everyCollectionType() {
         var names = new LinkedHashMap<String, Integer>();
         names.put("", -1);
         names.put("ä \"", 2);
@@ -286,7 +286,7 @@ class RoundTripTest {
     }
 
     @Test
-    void eachShapeOfAChoice() {
+    void eachSubtypeOfASealedInterface() {
         var group = new Group(List.of(new Circle(0.5), new Rectangle(1, 2), new Nothing()));
 
         assertThat(shapes.putFigure(group)).isEqualTo(group);
@@ -309,7 +309,7 @@ class RoundTripTest {
     }
 
     @Test
-    void everyPlaceOfARequest() {
+    void everyParameterLocation() {
         assertThat(places.seen("a/b ä", List.of("x", "y"), "tenant", "cookie"))
                 .isEqualTo(new Seen("a/b ä", List.of("x", "y"), "tenant", "cookie", null));
         assertThat(places.seen("1", List.of(), "t", null))

@@ -74,7 +74,7 @@ final class SchemaValues {
         return switch (type(schema)) {
             case "null" -> JSON.nullNode();
             case "boolean" -> JSON.booleanNode(random.nextBoolean());
-            case "integer" -> JSON.numberNode(whole(schema));
+            case "integer" -> JSON.numberNode(integer(schema));
             case "number" -> JSON.numberNode(number(schema));
             case "string" -> JSON.stringNode(text(schema));
             case "array" -> array(schema, depth);
@@ -136,9 +136,9 @@ final class SchemaValues {
         return depth < DEPTH_MAX ? min + random.nextInt(max - min + 1) : min;
     }
 
-    private BigInteger whole(JsonNode schema) {
-        var natural = schema.path("format").asString("").equals("int64") ? 63 : 31;
-        var limit = BigInteger.ONE.shiftLeft(natural);
+    private BigInteger integer(JsonNode schema) {
+        var bits = schema.path("format").asString("").equals("int64") ? 63 : 31;
+        var limit = BigInteger.ONE.shiftLeft(bits);
         var min = lower(schema, new BigDecimal(limit.negate()), BigDecimal.ONE);
         var max = upper(schema, new BigDecimal(limit.subtract(BigInteger.ONE)), BigDecimal.ONE);
         return between(min, max).setScale(0, RoundingMode.HALF_EVEN).toBigInteger();
@@ -152,21 +152,21 @@ final class SchemaValues {
     }
 
     /** The minimum; an exclusive bound is a flag in OpenAPI 3.0 and a number in 3.1. */
-    private static BigDecimal lower(JsonNode schema, BigDecimal natural, BigDecimal step) {
+    private static BigDecimal lower(JsonNode schema, BigDecimal typeMin, BigDecimal step) {
         var exclusive = schema.path("exclusiveMinimum");
         if (exclusive.isNumber()) {
-            return exclusive.decimalValue().add(step).max(natural);
+            return exclusive.decimalValue().add(step).max(typeMin);
         }
-        var bound = schema.path("minimum").decimalValue(natural);
+        var bound = schema.path("minimum").decimalValue(typeMin);
         return exclusive.asBoolean(false) ? bound.add(step) : bound;
     }
 
-    private static BigDecimal upper(JsonNode schema, BigDecimal natural, BigDecimal step) {
+    private static BigDecimal upper(JsonNode schema, BigDecimal typeMax, BigDecimal step) {
         var exclusive = schema.path("exclusiveMaximum");
         if (exclusive.isNumber()) {
-            return exclusive.decimalValue().subtract(step).min(natural);
+            return exclusive.decimalValue().subtract(step).min(typeMax);
         }
-        var bound = schema.path("maximum").decimalValue(natural);
+        var bound = schema.path("maximum").decimalValue(typeMax);
         return exclusive.asBoolean(false) ? bound.subtract(step) : bound;
     }
 

@@ -100,7 +100,7 @@ class StrictRequestTest {
     }
 
     @Test
-    void oneValueIsGivenOnce() throws Exception {
+    void aRepeatedSingleValueIsRefused() throws Exception {
         assertRefused(get("/maybe?number=1&number=1"), "number");
         assertRefused(post("/boxes", FORM, "text=a&text=b"), "text");
         var upload =
@@ -121,16 +121,16 @@ class StrictRequestTest {
     }
 
     @Test
-    void aRecordInTheQueryThatMayBeAbsentIsNeverThereInPart() throws Exception {
+    void anIncompleteOptionalQueryRecordIsRefused() throws Exception {
         assertThat(get("/page?page.number=1&page.size=2").statusCode()).isEqualTo(200);
-        var answer = get("/page?page.number=1&page.size=2&other.number=3");
-        assertRefused(answer, "other.size");
+        var response = get("/page?page.number=1&page.size=2&other.number=3");
+        assertRefused(response, "other.size");
     }
 
     /** The problems in the response have these names and no others, each once or more. */
-    private static void assertRefused(HttpResponse<String> answer, String... names) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-        var problems = new JsonMapper().readTree(answer.body()).get("problems").valueStream();
+    private static void assertRefused(HttpResponse<String> response, String... names) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+        var problems = new JsonMapper().readTree(response.body()).get("problems").valueStream();
         assertThat(problems.map(each -> each.get("name").asString()).distinct())
                 .containsExactlyInAnyOrder(names);
     }

@@ -12,25 +12,25 @@ import java.util.stream.Stream;
 /** Starts the four services for a test, on a free port. */
 final class Types {
 
-    private static final Map<String, String> HERE =
+    private static final Map<String, String> LOCAL =
             Map.of("GDD_HOST", "127.0.0.1", "GDD_PORT", "0");
 
     private Types() {}
 
     static Application start() {
-        return Main.serve(application(HERE)).start();
+        return Main.serve(application(LOCAL)).start();
     }
 
     /** Starts the services with a relay that records each request. */
     static Application start(DocumentRelay relay) {
-        return Main.serve(application(HERE)).filter(relay::remember).start();
+        return Main.serve(application(LOCAL)).filter(relay::recordExchange).start();
     }
 
     /** The relay, which calls the services at {@code server}. */
     static Application startRelay(DocumentRelay relay, Application server)
             throws ReflectiveOperationException {
         var environment = new HashMap<>(addresses(server));
-        environment.putAll(HERE);
+        environment.putAll(LOCAL);
         var application = application(environment).filter(relay::compare);
         for (var name : DocumentRelay.services()) {
             application.serve(relay.routes(name, application));

@@ -89,7 +89,7 @@ final class BadClients implements AutoCloseable {
     }
 
     private static void readSlowly(Socket socket, int port) throws IOException {
-        send(socket, Ask.get(HeavyRoutes.FILE), port);
+        send(socket, BenchRequest.get(HeavyRoutes.FILE), port);
         for (int i = 0; i < SLOW_READS; i++) {
             socket.getInputStream().readNBytes(SLOW_BYTES);
             Pause.of(READ_PAUSE);
@@ -97,7 +97,7 @@ final class BadClients implements AutoCloseable {
     }
 
     private static void sendSlowly(Socket socket, int port) throws IOException {
-        for (var each : Ask.postPage().bytes(port)) {
+        for (var each : BenchRequest.postPage().bytes(port)) {
             socket.getOutputStream().write(each);
             Pause.of(SEND_PAUSE);
         }
@@ -105,29 +105,29 @@ final class BadClients implements AutoCloseable {
     }
 
     private static void sendHalf(Socket socket, int port) throws IOException {
-        var request = Ask.postPage().bytes(port);
+        var request = BenchRequest.postPage().bytes(port);
         socket.getOutputStream().write(request, 0, request.length - 1);
         reset(socket);
     }
 
     private static void readHalf(Socket socket, int port) throws IOException {
-        send(socket, Ask.get(HeavyRoutes.FILE), port);
+        send(socket, BenchRequest.get(HeavyRoutes.FILE), port);
         readStatus(socket);
         reset(socket);
     }
 
     private static void compute(Socket socket, int port) throws IOException {
-        send(socket, HeavyRoutes.ask(HeavyRoutes.COMPUTED, Duration.ofMillis(500)), port);
+        send(socket, HeavyRoutes.request(HeavyRoutes.COMPUTED, Duration.ofMillis(500)), port);
         readStatus(socket);
     }
 
     private static void fail(Socket socket, int port) throws IOException {
-        send(socket, HeavyRoutes.ask(HeavyRoutes.FAILED, Duration.ZERO), port);
+        send(socket, HeavyRoutes.request(HeavyRoutes.FAILED, Duration.ZERO), port);
         readStatus(socket);
     }
 
-    private static void send(Socket socket, Ask ask, int port) throws IOException {
-        socket.getOutputStream().write(ask.bytes(port));
+    private static void send(Socket socket, BenchRequest request, int port) throws IOException {
+        socket.getOutputStream().write(request.bytes(port));
     }
 
     private static void readStatus(Socket socket) throws IOException {

@@ -17,7 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class BareRabbitmq implements BrokerSpeed.Client {
 
     private static final String NAME = "bare";
-    private static final int AHEAD = 256;
+    private static final int PREFETCH = 256;
 
     private final Connection publishing;
     private final Connection receiving;
@@ -32,7 +32,7 @@ final class BareRabbitmq implements BrokerSpeed.Client {
         channel.exchangeDeclare(NAME, "topic", true);
         channel.queueDeclare(NAME, true, false, false, Map.of("x-queue-type", "quorum"));
         channel.queueBind(NAME, NAME, BrokerSpeed.TOPIC);
-        channel.basicQos(AHEAD);
+        channel.basicQos(PREFETCH);
         channel.basicConsume(
                 NAME,
                 false,

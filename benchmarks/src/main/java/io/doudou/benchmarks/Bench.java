@@ -20,48 +20,51 @@ final class Bench {
     static final Map<String, String> SERVICE =
             Map.of("GDD_HOST", "127.0.0.1", "GDD_MANAGE_ENABLE", "true");
 
-    private static final List<String> QUESTIONS = List.of("post", "get", "gateway", "start");
+    private static final List<String> SCENARIOS = List.of("post", "get", "gateway", "start");
 
     private final Plan plan;
-    private final Loader loader;
-    private final List<String> questions;
+    private final LoadGenerator generator;
+    private final List<String> scenarios;
     private final Report report = new Report();
 
-    private Bench(Plan plan, Loader loader, List<String> questions) {
+    private Bench(Plan plan, LoadGenerator generator, List<String> scenarios) {
         this.plan = plan;
-        this.loader = loader;
-        this.questions = questions;
+        this.generator = generator;
+        this.scenarios = scenarios;
     }
 
     static void run(List<String> arguments) throws IOException {
         var bench =
-                new Bench(Plan.of(arguments), Loader.best(), Parts.selected(arguments, QUESTIONS));
+                new Bench(
+                        Plan.of(arguments),
+                        LoadGenerator.best(),
+                        Parts.selected(arguments, SCENARIOS));
         bench.http();
-        bench.report.end(arguments, bench.loader);
+        bench.report.end(arguments, bench.generator);
     }
 
     private void http() throws IOException {
-        if (questions.contains("post") || questions.contains("get")) {
+        if (scenarios.contains("post") || scenarios.contains("get")) {
             requests();
         }
-        if (questions.contains("gateway")) {
+        if (scenarios.contains("gateway")) {
             gateway();
         }
-        if (questions.contains("start")) {
+        if (scenarios.contains("start")) {
             starts();
         }
     }
 
     private void requests() {
-        try (var floor = ServerProcess.start("floor", Map.of());
+        try (var baseline = ServerProcess.start("floor", Map.of());
                 var ours = ServerProcess.start("users", SERVICE);
                 var peer = ServerProcess.peer("users", Map.of())) {
-            report.key("http.rss.mb", ours.residentMb());
-            if (questions.contains("post")) {
-                compare("post", Ask.postPage(), floor, ours, peer);
+            report.result("http.rss.mb", ours.residentMb());
+            if (scenarios.contains("post")) {
+                compare("post", BenchRequest.postPage(), baseline, ours, peer);
             }
-            if (questions.contains("get")) {
-                compare("get", Ask.getUser(), floor, ours, peer);
+            if (scenarios.contains("get")) {
+                compare("get", BenchRequest.getUser(), baseline, ours, peer);
             }
         }
     }
@@ -70,38 +73,42 @@ final class Bench {
         try (var upstream = ServerProcess.start("floor", Map.of())) {
             var address = new HashMap<>(SERVICE);
             address.put("USERSVC", "http://" + upstream.address());
-            try (var floor = ServerProcess.start("floor-gateway", address);
+            try (var baseline = ServerProcess.start("floor-gateway", address);
                     var ours = ServerProcess.start("gateway", address);
                     var peer = ServerProcess.peer("gateway", address)) {
-                var figures = compare("gateway", Ask.getUser(), floor, ours, peer);
-                report.key("http.gateway.us", figures.cpuMicrosPerRequest());
+                var results = compare("gateway", BenchRequest.getUser(), baseline, ours, peer);
+                report.result("http.gateway.us", results.cpuMicrosPerRequest());
             }
         }
     }
 
     /** Reports all three servers, and returns Doudou's results. */
-    private Figures compare(
-            String question, Ask ask, ServerProcess floor, ServerProcess ours, ServerProcess peer) {
-        report.tell(question);
+    private ServerResults compare(
+            String scenario,
+            BenchRequest request,
+            ServerProcess baseline,
+            ServerProcess ours,
+            ServerProcess peer) {
+        report.progress(scenario);
         var sides =
                 List.of(
-                        new Comparison.Side(question + " floor", floor),
-                        new Comparison.Side(question + " generated", ours),
-                        new Comparison.Side(question + " Vert.x web", peer));
-        var figures = new Comparison(loader, ask).measure(sides, plan);
-        figures.forEach(each -> report.line("%s", each.line()));
-        var own = figures.get(1);
+                        new Comparison.Side(scenario + " floor", baseline),
+                        new Comparison.Side(scenario + " generated", ours),
+                        new Comparison.Side(scenario + " Vert.x web", peer));
+        var results = new Comparison(generator, request).measure(sides, plan);
+        results.forEach(each -> report.line("%s", each.line()));
+        var own = results.get(1);
         var cpu = own.cpuMicrosPerRequest();
-        report.key("http." + question + ".ratio", cpu / figures.get(0).cpuMicrosPerRequest());
-        report.key("http." + question + ".peer", cpu / figures.get(2).cpuMicrosPerRequest());
-        report.key("http." + question + ".p99.peer", own.p99Ms() / figures.get(2).p99Ms());
+        report.result("http." + scenario + ".ratio", cpu / results.get(0).cpuMicrosPerRequest());
+        report.result("http." + scenario + ".peer", cpu / results.get(2).cpuMicrosPerRequest());
+        report.result("http." + scenario + ".p99.peer", own.p99Ms() / results.get(2).p99Ms());
         return own;
     }
 
     private void starts() throws IOException {
         var time = new StartTime(plan);
-        report.key("http.start.ms", time.plainMs());
-        report.key("http.start.aot.ms", time.cachedMs());
-        report.key("http.reload.s", ReloadTime.medianSeconds());
+        report.result("http.start.ms", time.plainMs());
+        report.result("http.start.aot.ms", time.cachedMs());
+        report.result("http.reload.s", ReloadTime.medianSeconds());
     }
 }

@@ -22,7 +22,7 @@ final class BrokerSpeed implements AutoCloseable {
     private static final byte[] BODY = new byte[100];
 
     /** The limit of messages in flight: brokers without storage drop those not read in time. */
-    private static final int UNDER_WAY_MAX = 1_000;
+    private static final int IN_FLIGHT_MAX = 1_000;
 
     private final BlockingQueue<Long> arrived = new LinkedBlockingQueue<>();
     private final Client client;
@@ -37,7 +37,7 @@ final class BrokerSpeed implements AutoCloseable {
     }
 
     /** Connects a client. */
-    interface Opening {
+    interface ClientOpener {
 
         /**
          * Returns when the subscription has begun, or soon will.
@@ -47,9 +47,9 @@ final class BrokerSpeed implements AutoCloseable {
         Client open(Runnable arrived) throws Exception;
     }
 
-    BrokerSpeed(Opening opening) {
+    BrokerSpeed(ClientOpener opener) {
         try {
-            client = opening.open(() -> arrived.add(System.nanoTime()));
+            client = opener.open(() -> arrived.add(System.nanoTime()));
             awaitFirst();
         } catch (Exception failure) {
             throw new IllegalStateException(failure);
@@ -78,7 +78,7 @@ final class BrokerSpeed implements AutoCloseable {
 
     /** Waits until the publisher has learned of the subscription. */
     private void awaitFirst() throws InterruptedException {
-        long end = System.nanoTime() + SystemsPlan.PATIENCE.toNanos();
+        long end = System.nanoTime() + SystemsPlan.TIMEOUT.toNanos();
         do {
             publish();
             if (System.nanoTime() - end > 0) {
@@ -103,22 +103,22 @@ final class BrokerSpeed implements AutoCloseable {
         return Speed.of(perSecond, nanos(singles));
     }
 
-    private double perSecond(int each, int publishers) throws InterruptedException {
-        var room = new Semaphore(UNDER_WAY_MAX);
+    private double perSecond(int perPublisher, int publishers) throws InterruptedException {
+        var permits = new Semaphore(IN_FLIGHT_MAX);
         long begin = System.nanoTime();
         for (int i = 0; i < publishers; i++) {
-            Thread.ofVirtual().start(() -> publish(each, room));
+            Thread.ofVirtual().start(() -> publish(perPublisher, permits));
         }
-        for (int i = 0; i < each * publishers; i++) {
+        for (int i = 0; i < perPublisher * publishers; i++) {
             take();
-            room.release();
+            permits.release();
         }
-        return each * publishers / ((System.nanoTime() - begin) / 1e9);
+        return perPublisher * publishers / ((System.nanoTime() - begin) / 1e9);
     }
 
-    private void publish(int count, Semaphore room) {
+    private void publish(int count, Semaphore permits) {
         for (int i = 0; i < count; i++) {
-            room.acquireUninterruptibly();
+            permits.acquireUninterruptibly();
             publish();
         }
     }
@@ -136,7 +136,7 @@ final class BrokerSpeed implements AutoCloseable {
     }
 
     private long take() throws InterruptedException {
-        var nanos = arrived.poll(SystemsPlan.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        var nanos = arrived.poll(SystemsPlan.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         if (nanos == null) {
             throw new IllegalStateException("a message is lost");
         }

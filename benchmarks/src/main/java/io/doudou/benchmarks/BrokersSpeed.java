@@ -25,23 +25,23 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
     private static final int ROUNDS = 9;
 
     /** A round sends the plan's messages divided by this. */
-    private static final int PART = 5;
+    private static final int ROUND_DIVISOR = 5;
 
     private static final String MEMORY = "memory";
 
-    private static final List<Contest> CONTESTS =
+    private static final List<BrokerCase> CASES =
             List.of(
-                    new Contest(MEMORY, List.of(), null),
-                    new Contest("http", List.of(), null),
-                    new Contest("kafka", List.of(SystemKind.KAFKA), BareKafka::new),
-                    new Contest("rabbitmq", List.of(SystemKind.RABBITMQ), BareRabbitmq::new),
-                    new Contest("pubsub", List.of(SystemKind.PUBSUB), BarePubsub::new),
-                    new Contest("mqtt", List.of(SystemKind.MQTT), BareMqtt::new),
-                    new Contest("redis", List.of(SystemKind.REDIS), BareRedis::new),
-                    new Contest("nats.core", List.of(SystemKind.NATS), BareNats::core),
-                    new Contest("nats.stream", List.of(SystemKind.NATS), BareNats::stream));
+                    new BrokerCase(MEMORY, List.of(), null),
+                    new BrokerCase("http", List.of(), null),
+                    new BrokerCase("kafka", List.of(SystemKind.KAFKA), BareKafka::new),
+                    new BrokerCase("rabbitmq", List.of(SystemKind.RABBITMQ), BareRabbitmq::new),
+                    new BrokerCase("pubsub", List.of(SystemKind.PUBSUB), BarePubsub::new),
+                    new BrokerCase("mqtt", List.of(SystemKind.MQTT), BareMqtt::new),
+                    new BrokerCase("redis", List.of(SystemKind.REDIS), BareRedis::new),
+                    new BrokerCase("nats.core", List.of(SystemKind.NATS), BareNats::core),
+                    new BrokerCase("nats.stream", List.of(SystemKind.NATS), BareNats::stream));
 
-    /** Connects a client library to a server, as {@link BrokerSpeed.Opening} does. */
+    /** Connects a client library to a server, as {@link BrokerSpeed.ClientOpener} does. */
     private interface Library {
         BrokerSpeed.Client open(String address, Runnable arrived) throws Exception;
     }
@@ -52,71 +52,73 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
      * @param name the broker's name, optionally followed by a dot and its delivery mode
      * @param systems the servers that it needs: one or none
      */
-    private record Contest(String name, List<SystemKind> systems, @Nullable Library library) {
+    private record BrokerCase(String name, List<SystemKind> systems, @Nullable Library library) {
 
-        @Nullable BrokerSpeed open(Systems.Meeting meeting) {
+        @Nullable BrokerSpeed open(Systems.SystemBackend backend) {
             return library == null
                     ? null
-                    : new BrokerSpeed(arrived -> library.open(meeting.address(), arrived));
+                    : new BrokerSpeed(arrived -> library.open(backend.address(), arrived));
         }
     }
 
     static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {
         var speed = new BrokersSpeed(plan, report);
-        for (var contest : CONTESTS) {
-            if (plan.isWanted("brokers." + contest.name())) {
-                speed.measure(contest);
+        for (var brokerCase : CASES) {
+            if (plan.isWanted("brokers." + brokerCase.name())) {
+                speed.measure(brokerCase);
             }
         }
     }
 
-    private void measure(Contest contest) throws IOException, InterruptedException {
-        try (var systems = Systems.start(report, contest.systems())) {
+    private void measure(BrokerCase brokerCase) throws IOException, InterruptedException {
+        try (var systems = Systems.start(report, brokerCase.systems())) {
             // The last meeting is that of the server, or gossip for a broker that needs none.
-            if (systems.servers().size() == contest.systems().size()) {
-                compare(contest, systems.meetings().getLast());
+            if (systems.servers().size() == brokerCase.systems().size()) {
+                compare(brokerCase, systems.backends().getLast());
             }
         }
     }
 
-    private void compare(Contest contest, Systems.Meeting meeting) throws InterruptedException {
-        report.tell("publishes " + plan.messages() + " messages: " + contest.name());
+    private void compare(BrokerCase brokerCase, Systems.SystemBackend backend)
+            throws InterruptedException {
+        report.progress("publishes " + plan.messages() + " messages: " + brokerCase.name());
         var ours = new ArrayList<Speed>();
-        var alone = new ArrayList<Speed>();
-        try (var subscriber = application(contest, meeting.environment(0));
-                var publisher = application(contest, meeting.environment(1));
+        var bare = new ArrayList<Speed>();
+        try (var subscriber = application(brokerCase, backend.environment(0));
+                var publisher = application(brokerCase, backend.environment(1));
                 var broker =
-                        contest.name().equals(MEMORY)
+                        brokerCase.name().equals(MEMORY)
                                 ? BrokerSpeed.of(subscriber.broker(), subscriber.broker())
                                 : BrokerSpeed.of(publisher.broker(), subscriber.broker());
-                var library = contest.open(meeting)) {
+                var library = brokerCase.open(backend)) {
             for (int round = 0; round < ROUNDS; round++) {
-                ours.add(part(broker));
+                ours.add(measureRound(broker));
                 if (library != null) {
-                    alone.add(part(library));
+                    bare.add(measureRound(library));
                 }
             }
         }
-        report(contest.name(), ours);
-        if (!alone.isEmpty()) {
-            report(contest.name() + ".bare", alone);
+        report(brokerCase.name(), ours);
+        if (!bare.isEmpty()) {
+            report(brokerCase.name() + ".bare", bare);
         }
     }
 
-    private static Application application(Contest contest, Map<String, String> meeting) {
-        var environment = new HashMap<>(meeting);
-        environment.put("GDD_BROKER", contest.name().replaceFirst("\\..*", ""));
+    private static Application application(BrokerCase brokerCase, Map<String, String> settings) {
+        var environment = new HashMap<>(settings);
+        environment.put("GDD_BROKER", brokerCase.name().replaceFirst("\\..*", ""));
         environment.put(
-                "GDD_NATS_DELIVERY", contest.name().endsWith("core") ? "core" : "jetstream");
+                "GDD_NATS_DELIVERY", brokerCase.name().endsWith("core") ? "core" : "jetstream");
         environment.put("GDD_PORT", "0");
-        if (!contest.systems().isEmpty()) {
+        if (!brokerCase.systems().isEmpty()) {
             environment.put("GDD_REGISTRY", MEMORY);
         }
         return Application.with(Settings.load(new String[0], environment, Path.of(""))).start();
     }
 
-    private Speed part(BrokerSpeed speed) throws InterruptedException {
-        return speed.measure(plan.messages() / PART, plan.singles() / PART, PUBLISHERS);
+    private Speed measureRound(BrokerSpeed speed) throws InterruptedException {
+        return speed.measure(
+                plan.messages() / ROUND_DIVISOR, plan.singles() / ROUND_DIVISOR, PUBLISHERS);
     }
 
     private void report(String name, List<Speed> rounds) {

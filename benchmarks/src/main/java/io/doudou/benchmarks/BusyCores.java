@@ -9,7 +9,8 @@ import java.util.List;
 record BusyCores(Process process) implements AutoCloseable {
 
     static BusyCores start() throws IOException {
-        return new BusyCores(new ProcessBuilder(ServerProcess.part(List.of(), "busy")).start());
+        return new BusyCores(
+                new ProcessBuilder(ServerProcess.mainCommand(List.of(), "busy")).start());
     }
 
     /** The main method of the process, which ends when its standard input does. */

@@ -26,10 +26,20 @@ final class FairBench {
 
     private static final List<Kind> KINDS =
             List.of(
-                    new Kind("quick", Ask.getUser(), 60, Duration.ZERO, false),
-                    new Kind("quick, new connection", Ask.getUser(), 10, Duration.ZERO, true),
+                    new Kind("quick", BenchRequest.getUser(), 60, Duration.ZERO, false),
+                    new Kind(
+                            "quick, new connection",
+                            BenchRequest.getUser(),
+                            10,
+                            Duration.ZERO,
+                            true),
                     forwarded("forwarded", 20, Duration.ofMillis(100)),
-                    new Kind("health/live", Ask.get("/health/live"), 5, Duration.ZERO, true));
+                    new Kind(
+                            "health/live",
+                            BenchRequest.get("/health/live"),
+                            5,
+                            Duration.ZERO,
+                            true));
 
     /** Sent in the second before the handlers begin to compute, so still waiting when they do. */
     private static final Kind WAITING =
@@ -51,15 +61,15 @@ final class FairBench {
     private void measure(List<String> arguments) throws IOException {
         try (var other = start("http://127.0.0.1:1");
                 var ours = start("http://" + other.address())) {
-            report.tell("warms up for " + warm.toSeconds() + " s");
+            report.progress("warms up for " + warm.toSeconds() + " s");
             load(ours, warm);
-            report.tell("measures for " + warm.toSeconds() + " s without computing handlers");
+            report.progress("measures for " + warm.toSeconds() + " s without computing handlers");
             report.line("no handler computes");
             print(load(ours, warm));
             var late = whileHandlersCompute(ours);
-            report.key("fair.p99.ms", late.atMs(0.99));
-            report.key("fair.max.ms", late.maxMs());
-            report.key("fair.unanswered", late.unanswered().size());
+            report.result("fair.p99.ms", late.quantileMs(0.99));
+            report.result("fair.max.ms", late.maxMs());
+            report.result("fair.unanswered", late.unanswered().size());
             printLog(ours);
         }
         report.end(arguments);
@@ -72,8 +82,8 @@ final class FairBench {
     }
 
     private static Kind forwarded(String name, int perSecond, Duration time) {
-        var ask = HeavyRoutes.ask(HeavyRoutes.FORWARDED, time);
-        return new Kind(name, ask, perSecond, time, false);
+        var request = HeavyRoutes.request(HeavyRoutes.FORWARDED, time);
+        return new Kind(name, request, perSecond, time, false);
     }
 
     private static List<Outcome> load(ServerProcess server, Duration time) throws IOException {
@@ -94,7 +104,7 @@ final class FairBench {
                 var threads = Executors.newCachedThreadPool()) {
             Pause.of(Duration.ofSeconds(1));
             waiting.sendNoMore();
-            report.tell(handlers + " handlers compute for " + computing.toSeconds() + " s");
+            report.progress(handlers + " handlers compute for " + computing.toSeconds() + " s");
             for (int i = 0; i < handlers; i++) {
                 threads.execute(() -> compute(server.port()));
             }
@@ -109,11 +119,11 @@ final class FairBench {
     private void compute(int port) {
         var begin = System.nanoTime();
         try (var connection = new PlainConnection(port, computing.multipliedBy(PER_CORE + 1))) {
-            connection.ask(HeavyRoutes.ask(HeavyRoutes.COMPUTED, computing).bytes(port));
-            report.tell("a handler has computed");
+            connection.exchange(HeavyRoutes.request(HeavyRoutes.COMPUTED, computing).bytes(port));
+            report.progress("a handler has computed");
         } catch (IOException failure) {
             var seconds = (System.nanoTime() - begin) / 1e9;
-            report.tell(
+            report.progress(
                     "a handler that computes failed after %.1f s: %s".formatted(seconds, failure));
         }
     }
@@ -129,18 +139,18 @@ final class FairBench {
         report.line(
                 "  %-22s %5d responses  p50 %7.1f ms  p99 %7.1f ms  max %7.1f ms  %d unanswered",
                 outcome.name(),
-                outcome.lateNanos().length,
-                outcome.atMs(0.5),
-                outcome.atMs(0.99),
+                outcome.latencyNanos().length,
+                outcome.quantileMs(0.5),
+                outcome.quantileMs(0.99),
                 outcome.maxMs(),
                 outcome.unanswered().size());
-        outcome.unanswered().stream().distinct().limit(SHOWN).forEach(report::tell);
+        outcome.unanswered().stream().distinct().limit(SHOWN).forEach(report::progress);
     }
 
     /** Counts the log lines that name the CPU-bound route, except the indented table of routes. */
     private void printLog(ServerProcess server) {
         var lines =
-                server.printed()
+                server.output()
                         .lines()
                         .filter(line -> line.contains(HeavyRoutes.COMPUTED))
                         .filter(line -> !line.startsWith(" "))

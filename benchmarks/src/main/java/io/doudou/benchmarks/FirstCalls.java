@@ -20,21 +20,21 @@ record FirstCalls(RpcPlan plan, Report report) {
     void measure() {
         var times = ours();
         var cold = times.removeFirst();
-        var warm = Figures.median(times);
-        var original = original();
+        var warm = ServerResults.median(times);
+        var goMicro = goMicro();
         report.line(
                 "%-28s %.1f ms (%.0f in a new JVM), go-micro %.1f ms",
-                "first call by mDNS", warm, cold, original);
-        report.key("rpc.mdns.first.ms", warm);
-        report.key("rpc.mdns.first.cold.ms", cold);
-        report.key("rpc.mdns.first.gomicro.ms", original);
+                "first call by mDNS", warm, cold, goMicro);
+        report.result("rpc.mdns.first.ms", warm);
+        report.result("rpc.mdns.first.cold.ms", cold);
+        report.result("rpc.mdns.first.gomicro.ms", goMicro);
     }
 
     /** The first value is that of the cold JVM. */
     private List<Double> ours() {
         var announced = Map.of("GDD_HOST", "127.0.0.1", "GDD_REGISTRY", "mdns");
         try (var users = ServerProcess.start("users", announced)) {
-            report.tell("first calls to a service that mDNS finds, at port " + users.port());
+            report.progress("first calls to a service that mDNS finds, at port " + users.port());
             var times = new ArrayList<Double>();
             for (int i = 0; i <= plan.firsts(); i++) {
                 times.add(firstCall());
@@ -43,16 +43,16 @@ record FirstCalls(RpcPlan plan, Report report) {
         }
     }
 
-    private double original() {
-        try (var users = MicroProgram.foundUsers()) {
-            report.tell("first calls by go-micro, at port " + users.port());
+    private double goMicro() {
+        try (var users = MicroProgram.mdnsUsers()) {
+            report.progress("first calls by go-micro, at port " + users.port());
             return MicroProgram.numbers("first", "--rounds", "" + plan.firsts())[0] / 1e3;
         }
     }
 
     /** In milliseconds. */
     private static double firstCall() {
-        var settings = Settings.load(BY_MDNS, LonelyNetwork.SETTINGS, Path.of(""));
+        var settings = Settings.load(BY_MDNS, IsolatedNetwork.SETTINGS, Path.of(""));
         try (var application = Application.with(settings)) {
             var users = UserServiceClient.of(application.client("usersvc"));
             var begin = System.nanoTime();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 record Footprint(long heapKb, long directKb, long threads, Map<String, Long> threadNames) {
 
     /** The most that a process may grow between the start and the end. */
-    static final Footprint MORE_MAX = new Footprint(8 << 10, 8 << 10, 4, Map.of());
+    static final Footprint GROWTH_MAX = new Footprint(8 << 10, 8 << 10, 4, Map.of());
 
     /**
      * The JDK's carrier threads. It adds more while the machine is busy, up to a limit, and keeps
@@ -98,19 +98,19 @@ record Footprint(long heapKb, long directKb, long threads, Map<String, Long> thr
     String newThreads(Footprint before) {
         return threadNames.keySet().stream()
                 .sorted()
-                .filter(name -> more(name, before) > 0)
-                .map(name -> more(name, before) + TIMES + name)
+                .filter(name -> growth(name, before) > 0)
+                .map(name -> growth(name, before) + TIMES + name)
                 .collect(joining(", "));
     }
 
-    private long more(String name, Footprint before) {
+    private long growth(String name, Footprint before) {
         return threadNames.getOrDefault(name, 0L) - before.threadNames.getOrDefault(name, 0L);
     }
 
-    /** Whether this is at most {@link #MORE_MAX} above what was there before. */
+    /** Whether this is at most {@link #GROWTH_MAX} above what was there before. */
     boolean isBackAt(Footprint before) {
-        return heapKb <= before.heapKb + MORE_MAX.heapKb
-                && directKb <= before.directKb + MORE_MAX.directKb
-                && threads <= before.threads + MORE_MAX.threads;
+        return heapKb <= before.heapKb + GROWTH_MAX.heapKb
+                && directKb <= before.directKb + GROWTH_MAX.directKb
+                && threads <= before.threads + GROWTH_MAX.threads;
     }
 }

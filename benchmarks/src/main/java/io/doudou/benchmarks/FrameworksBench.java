@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class FrameworksBench {
 
-    private static final Ask GREETING = Ask.get("/greeting?name=Ada");
+    private static final BenchRequest GREETING = BenchRequest.get("/greeting?name=Ada");
 
     private static final List<Framework> FRAMEWORKS =
             List.of(
@@ -38,13 +38,13 @@ final class FrameworksBench {
         for (var framework : FRAMEWORKS) {
             bench.starts(framework);
         }
-        var loader = Loader.best();
-        bench.requests(loader);
-        bench.report.end(arguments, loader);
+        var generator = LoadGenerator.best();
+        bench.requests(generator);
+        bench.report.end(arguments, generator);
     }
 
     private void starts(Framework framework) {
-        report.tell("starts " + framework.name());
+        report.progress("starts " + framework.name());
         var seconds = new ArrayList<Double>();
         var megabytes = new ArrayList<Double>();
         for (int i = 0; i < plan.starts(); i++) {
@@ -53,19 +53,19 @@ final class FrameworksBench {
                 megabytes.add(server.residentMb());
             }
         }
-        report.key("start." + framework.name() + ".cpu.s", Figures.median(seconds));
-        report.key("start." + framework.name() + ".mb", Figures.median(megabytes));
+        report.result("start." + framework.name() + ".cpu.s", ServerResults.median(seconds));
+        report.result("start." + framework.name() + ".mb", ServerResults.median(megabytes));
     }
 
-    private void requests(Loader loader) {
+    private void requests(LoadGenerator generator) {
         var sides =
                 FRAMEWORKS.stream()
                         .map(each -> new Comparison.Side("greeting " + each.name(), each.start()))
                         .toList();
         try {
-            report.tell("sends requests");
-            for (var figures : new Comparison(loader, GREETING).measure(sides, plan)) {
-                report.line("%s", figures.line());
+            report.progress("sends requests");
+            for (var results : new Comparison(generator, GREETING).measure(sides, plan)) {
+                report.line("%s", results.line());
             }
         } finally {
             sides.forEach(side -> side.server().close());

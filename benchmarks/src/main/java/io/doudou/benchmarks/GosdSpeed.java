@@ -41,8 +41,8 @@ final class GosdSpeed {
             report.line(
                     "%-9s reads %d entries in %.2f ms; a look-up takes %.3f us",
                     "gosd", ENTRIES, millis, micros);
-            report.key("gosd.refresh.ms", millis);
-            report.key("gosd.lookup.us", micros);
+            report.result("gosd.refresh.ms", millis);
+            report.result("gosd.lookup.us", micros);
         }
     }
 
@@ -55,7 +55,7 @@ final class GosdSpeed {
                 command.add("service" + i % 100 + "-20160315122936." + (i + 1));
                 command.add("http://127.0.0.1:" + i);
             }
-            redis.ask(command);
+            redis.execute(command);
         }
     }
 

@@ -45,29 +45,29 @@ final class GossipBench {
     }
 
     private void members() throws IOException, InterruptedException {
-        try (var original = NodesProcess.original(META, true);
-                var same = NodesProcess.ours("lan", META, true);
+        try (var memberlist = NodesProcess.memberlist(META, true);
+                var oursLan = NodesProcess.ours("lan", META, true);
                 var ours = NodesProcess.ours("standard", META, true)) {
-            var sides = List.of(new Side(original), new Side(same), new Side(ours));
+            var sides = List.of(new Side(memberlist), new Side(oursLan), new Side(ours));
             bursts(sides);
-            rest(sides);
+            measureIdle(sides);
             changes(sides);
             sides.forEach(side -> report.line("%s", side.line()));
-            keys(sides.get(0), sides.get(1), sides.get(2));
+            addResults(sides.get(0), sides.get(1), sides.get(2));
         }
     }
 
     private void bursts(List<Side> sides) {
         sides.forEach(side -> side.firstBurst = burst("first burst", side));
         for (var side : sides) {
-            side.process.ask("stop");
-            side.emptyHeap = side.process.ask("heap");
+            side.process.execute("stop");
+            side.emptyHeap = side.process.execute("heap");
         }
         for (int i = 1; i <= plan.bursts(); i++) {
             for (var side : sides) {
                 side.bursts.add(burst("burst " + i + " of " + plan.bursts(), side));
                 if (i < plan.bursts()) {
-                    side.process.ask("stop");
+                    side.process.execute("stop");
                 }
             }
         }
@@ -75,105 +75,109 @@ final class GossipBench {
 
     /** Seconds until every member sees every other. */
     private double burst(String what, Side side) {
-        var seconds = side.process.ask("burst " + MEMBERS);
-        tell(side, what, seconds);
+        var seconds = side.process.execute("burst " + MEMBERS);
+        progress(side, what, seconds);
         return seconds;
     }
 
     /** Measures idle members. The packet floods run first, while those members settle. */
-    private void rest(List<Side> sides) throws IOException, InterruptedException {
+    private void measureIdle(List<Side> sides) throws IOException, InterruptedException {
         var settled = System.nanoTime() + plan.warm().toNanos();
         packets();
         var left = Duration.ofNanos(Math.max(0, settled - System.nanoTime()));
-        report.tell("rest for " + left.toSeconds() + " s, not counted");
+        report.progress("rest for " + left.toSeconds() + " s, not counted");
         Thread.sleep(left);
-        report.tell("rest for " + plan.rest().toSeconds() + " s");
+        report.progress("rest for " + plan.idle().toSeconds() + " s");
         sides.forEach(side -> side.reading = Reading.of(side.process));
-        Thread.sleep(plan.rest());
-        sides.forEach(side -> side.rest = Reading.of(side.process).since(side.reading));
-        sides.forEach(side -> side.fullHeap = side.process.ask("heap"));
+        Thread.sleep(plan.idle());
+        sides.forEach(side -> side.idle = Reading.of(side.process).since(side.reading));
+        sides.forEach(side -> side.fullHeap = side.process.execute("heap"));
     }
 
     private void changes(List<Side> sides) {
         for (int i = 0; i < plan.changes(); i++) {
-            together(sides, "join", side -> side.joins);
-            together(sides, "crash", side -> side.crashes);
+            runConcurrently(sides, "join", side -> side.joins);
+            runConcurrently(sides, "crash", side -> side.crashes);
         }
     }
 
-    private void together(List<Side> sides, String command, Function<Side, List<Double>> kept) {
-        var answers =
+    private void runConcurrently(
+            List<Side> sides, String command, Function<Side, List<Double>> samples) {
+        var results =
                 sides.stream()
                         .gather(
                                 Gatherers.mapConcurrent(
-                                        sides.size(), side -> side.process.ask(command)))
+                                        sides.size(), side -> side.process.execute(command)))
                         .toList();
         for (int i = 0; i < sides.size(); i++) {
             var side = sides.get(i);
-            kept.apply(side).add(answers.get(i));
-            tell(side, command, answers.get(i));
+            samples.apply(side).add(results.get(i));
+            progress(side, command, results.get(i));
         }
     }
 
-    private void tell(Side side, String what, double seconds) {
-        report.tell(
+    private void progress(Side side, String what, double seconds) {
+        report.progress(
                 String.format(Locale.ROOT, "%s: %s %.2f s", side.process.name(), what, seconds));
     }
 
-    private void keys(Side original, Side same, Side ours) {
-        report.key("gossip.cpu.ratio", same.cpuMicros() / original.cpuMicros());
-        report.key("gossip.cpu.standard.ratio", ours.cpuMicros() / original.cpuMicros());
-        report.key("gossip.bytes.ratio", same.bytes() / original.bytes());
-        report.key("gossip.bytes.standard.ratio", ours.bytes() / original.bytes());
-        report.key("gossip.garbage.kb", ours.garbageKb());
-        report.key("gossip.heap.kb", ours.heapKb());
-        report.key("gossip.join.s", Figures.median(ours.joins));
-        report.key("gossip.burst.s", Figures.median(ours.bursts));
-        report.key("gossip.burst.first.s", ours.firstBurst);
-        report.key("gossip.crash.s", Figures.median(ours.crashes));
-        report.key("gossip.crash.lan.s", Figures.median(same.crashes));
-        report.key("gossip.crash.go.s", Figures.median(original.crashes));
+    private void addResults(Side memberlist, Side oursLan, Side ours) {
+        report.result("gossip.cpu.ratio", oursLan.cpuMicros() / memberlist.cpuMicros());
+        report.result("gossip.cpu.standard.ratio", ours.cpuMicros() / memberlist.cpuMicros());
+        report.result("gossip.bytes.ratio", oursLan.bytes() / memberlist.bytes());
+        report.result("gossip.bytes.standard.ratio", ours.bytes() / memberlist.bytes());
+        report.result("gossip.garbage.kb", ours.garbageKb());
+        report.result("gossip.heap.kb", ours.heapKb());
+        report.result("gossip.join.s", ServerResults.median(ours.joins));
+        report.result("gossip.burst.s", ServerResults.median(ours.bursts));
+        report.result("gossip.burst.first.s", ours.firstBurst);
+        report.result("gossip.crash.s", ServerResults.median(ours.crashes));
+        report.result("gossip.crash.lan.s", ServerResults.median(oursLan.crashes));
+        report.result("gossip.crash.go.s", ServerResults.median(memberlist.crashes));
     }
 
     private void packets() throws IOException {
-        try (var original = NodesProcess.original(META, false);
+        try (var memberlist = NodesProcess.memberlist(META, false);
                 var ours = NodesProcess.ours("standard", META, false)) {
-            var theirs = flood(original);
+            var theirs = flood(memberlist);
             var own = flood(ours);
-            report.key("gossip.packets", own.news().perSecond());
-            report.key("gossip.packet.us", own.news().cpuMicros());
-            report.key("gossip.packet.ratio", own.news().cpuMicros() / theirs.news().cpuMicros());
-            report.key("gossip.pings", own.pings().perSecond());
-            report.key("gossip.ping.us", own.pings().cpuMicros());
-            report.key("gossip.ping.ratio", own.pings().cpuMicros() / theirs.pings().cpuMicros());
+            report.result("gossip.packets", own.gossip().perSecond());
+            report.result("gossip.packet.us", own.gossip().cpuMicros());
+            report.result(
+                    "gossip.packet.ratio", own.gossip().cpuMicros() / theirs.gossip().cpuMicros());
+            report.result("gossip.pings", own.pings().perSecond());
+            report.result("gossip.ping.us", own.pings().cpuMicros());
+            report.result(
+                    "gossip.ping.ratio", own.pings().cpuMicros() / theirs.pings().cpuMicros());
         }
     }
 
     /** The packets that one member handled per second, and its process's CPU time per packet. */
     private record Handled(double perSecond, double cpuMicros) {}
 
-    private record Floods(Handled news, Handled pings) {}
+    private record Floods(Handled gossip, Handled pings) {}
 
     private Floods flood(NodesProcess process) throws IOException {
-        process.ask("burst 1");
-        report.tell(process.name() + ": packets for 4 times " + plan.flood().toSeconds() + " s");
-        try (var flood = new PacketFlood("node-0", (int) process.ask("port"), META)) {
-            flood.news(plan.flood());
-            var news = news(process, flood);
-            print(process, news, "takes in %.0f datagrams/s of two messages each");
+        process.execute("burst 1");
+        report.progress(
+                process.name() + ": packets for 4 times " + plan.flood().toSeconds() + " s");
+        try (var flood = new PacketFlood("node-0", (int) process.execute("port"), META)) {
+            flood.gossip(plan.flood());
+            var gossip = gossip(process, flood);
+            print(process, gossip, "takes in %.0f datagrams/s of two messages each");
             flood.pings(plan.flood());
             var pings = pings(process, flood);
             print(process, pings, "answers %.0f pings/s");
-            return new Floods(news, pings);
+            return new Floods(gossip, pings);
         }
     }
 
-    private Handled news(NodesProcess process, PacketFlood flood) throws IOException {
+    private Handled gossip(NodesProcess process, PacketFlood flood) throws IOException {
         var cpu = process.cpu();
         var begin = System.nanoTime();
-        var before = process.ask("received");
-        flood.news(plan.flood());
-        var count = process.ask("received") - before;
+        var before = process.execute("received");
+        flood.gossip(plan.flood());
+        var count = process.execute("received") - before;
         var seconds = (System.nanoTime() - begin) / 1e9;
         return new Handled(count / seconds, micros(process, cpu) / count);
     }
@@ -204,7 +208,7 @@ final class GossipBench {
                     Duration.ofNanos(System.nanoTime()),
                     process.cpu(),
                     process.networkBytes(),
-                    process.ask("allocated"));
+                    process.execute("allocated"));
         }
 
         Reading since(Reading before) {
@@ -231,22 +235,22 @@ final class GossipBench {
         private double emptyHeap;
         private double fullHeap;
         private Reading reading = new Reading(Duration.ZERO, Duration.ZERO, 0, 0);
-        private Reading rest = reading;
+        private Reading idle = reading;
 
         Side(NodesProcess process) {
             this.process = process;
         }
 
         double cpuMicros() {
-            return rest.perMemberSecond(rest.cpu().toNanos() / 1e3);
+            return idle.perMemberSecond(idle.cpu().toNanos() / 1e3);
         }
 
         double bytes() {
-            return rest.perMemberSecond(rest.bytes());
+            return idle.perMemberSecond(idle.bytes());
         }
 
         double garbageKb() {
-            return rest.perMemberSecond(rest.garbage() / KB);
+            return idle.perMemberSecond(idle.garbage() / KB);
         }
 
         double heapKb() {
@@ -263,9 +267,9 @@ final class GossipBench {
                     bytes(),
                     garbageKb(),
                     heapKb(),
-                    Figures.median(joins),
-                    Figures.median(bursts),
-                    Figures.median(crashes));
+                    ServerResults.median(joins),
+                    ServerResults.median(bursts),
+                    ServerResults.median(crashes));
         }
     }
 }

@@ -34,7 +34,7 @@ final class GossipNodes {
     private static final long POLL_NANOS = Duration.ofMillis(2).toNanos();
 
     /** An update that missed a member waits for the next full sync, which is not awaited. */
-    private static final long KNOWN_MAX_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final long CONVERGENCE_MAX_NANOS = Duration.ofSeconds(20).toNanos();
 
     /** A strong reference, because the JDK discards unreferenced loggers. */
     private static final Logger LOGGER = Logger.getLogger("io.doudou.gossip");
@@ -61,11 +61,11 @@ final class GossipNodes {
         var nodes = new GossipNodes(arguments[0], Bytes.of(arguments[1]));
         var commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (var line = commands.readLine(); line != null; line = commands.readLine()) {
-            System.out.println(nodes.obey(line.split(" ")));
+            System.out.println(nodes.execute(line.split(" ")));
         }
     }
 
-    private double obey(String[] words) {
+    private double execute(String[] words) {
         var begin = System.nanoTime();
         switch (words[0]) {
             case "burst" -> start(Integer.parseInt(words[1]));
@@ -86,8 +86,8 @@ final class GossipNodes {
             }
             default -> throw new IllegalArgumentException("no command: " + words[0]);
         }
-        var allKnow = awaitAll(begin + KNOWN_MAX_NANOS);
-        return allKnow ? (System.nanoTime() - begin) / 1e9 : Double.POSITIVE_INFINITY;
+        var hasConverged = awaitAll(begin + CONVERGENCE_MAX_NANOS);
+        return hasConverged ? (System.nanoTime() - begin) / 1e9 : Double.POSITIVE_INFINITY;
     }
 
     private void start(int count) {
@@ -97,14 +97,14 @@ final class GossipNodes {
     }
 
     private void start() {
-        var chosen = new HashMap<>(NodeCluster.ON_LOOPBACK);
-        chosen.put("GDD_MEM_PROFILE", profile);
-        chosen.put("GDD_MEM_NAME", "node-" + number++);
+        var environment = new HashMap<>(NodeCluster.ON_LOOPBACK);
+        environment.put("GDD_MEM_PROFILE", profile);
+        environment.put("GDD_MEM_NAME", "node-" + number++);
         if (!all.isEmpty()) {
             var port = all.getFirst().self().address().port();
-            chosen.put("GDD_MEM_SEED", "127.0.0.1:" + port);
+            environment.put("GDD_MEM_SEED", "127.0.0.1:" + port);
         }
-        var settings = Settings.load(new String[0], chosen, Path.of("."));
+        var settings = Settings.load(new String[0], environment, Path.of("."));
         all.add(Cluster.with(settings).meta(meta).application(new Counting()).start());
     }
 

@@ -7,15 +7,15 @@ import java.time.Duration;
  *
  * <p>Each of the 50 members does a full sync once a minute with memberlist's settings, and every
  * two minutes with Doudou's; the first comes after a random part of the period. In both plans,
- * {@code rest} is placed so that it contains the average number of syncs.
+ * {@code idle} is placed so that it contains the average number of syncs.
  *
  * @param bursts how often all members start in a row, after one uncounted warm-up
  * @param warm how long members settle before their idle cost is measured
- * @param rest how long the idle cost is measured
+ * @param idle how long the idle cost is measured
  * @param changes how often one member joins and one crashes
  * @param flood how long one member is flooded, per packet kind once to warm up and once to measure
  */
-record GossipPlan(int bursts, Duration warm, Duration rest, int changes, Duration flood) {
+record GossipPlan(int bursts, Duration warm, Duration idle, int changes, Duration flood) {
 
     static GossipPlan quick() {
         return new GossipPlan(

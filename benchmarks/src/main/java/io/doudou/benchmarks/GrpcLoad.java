@@ -45,7 +45,7 @@ final class GrpcLoad implements AutoCloseable {
                                                 .directExecutor()
                                                 .build())
                         .toList();
-        this.method = FloorMessages.unary(method, new Bytes(), new Bytes());
+        this.method = BaselineMessages.unary(method, new Bytes(), new Bytes());
         this.request = request;
     }
 
@@ -89,8 +89,8 @@ final class GrpcLoad implements AutoCloseable {
         }
 
         @Override
-        public void onNext(byte[] answer) {
-            if (answer.length == 0) {
+        public void onNext(byte[] response) {
+            if (response.length == 0) {
                 failed.incrementAndGet();
             }
         }

@@ -40,18 +40,20 @@ record GrpcSpeed(SystemsPlan plan, Report report) {
     static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {
         var port = ServerProcess.freePort();
         var directPort = ServerProcess.freePort();
-        var directly = Map.of(FloorGrpc.PORT, "" + directPort, FloorGrpc.DIRECT, "true");
-        try (var floor = ServerProcess.whole("floor-grpc", Map.of(FloorGrpc.PORT, "" + port));
-                var direct = ServerProcess.whole("floor-grpc", directly);
-                var ours = ServerProcess.whole("users", Bench.SERVICE)) {
+        var directly = Map.of(BaselineGrpc.PORT, "" + directPort, BaselineGrpc.DIRECT, "true");
+        try (var baseline =
+                        ServerProcess.startWithAllLibraries(
+                                "floor-grpc", Map.of(BaselineGrpc.PORT, "" + port));
+                var direct = ServerProcess.startWithAllLibraries("floor-grpc", directly);
+                var ours = ServerProcess.startWithAllLibraries("users", Bench.SERVICE)) {
             var servers =
                     List.of(
                             new Served(ours, ours.port()),
-                            new Served(floor, port),
+                            new Served(baseline, port),
                             new Served(direct, directPort));
             var speed = new GrpcSpeed(plan, report);
-            speed.servers("unary", "GetUser", FloorMessages.idBytes(7), WARM_UPS, servers);
-            var page = FloorMessages.queryBytes(TEN_USERS);
+            speed.servers("unary", "GetUser", BaselineMessages.idBytes(7), WARM_UPS, servers);
+            var page = BaselineMessages.queryBytes(TEN_USERS);
             speed.servers("page", "PageUsers", page, WARM_UPS_LATER, servers);
             speed.clients(ours.port());
         }
@@ -60,40 +62,40 @@ record GrpcSpeed(SystemsPlan plan, Report report) {
     private void servers(
             String name, String method, byte[] request, int warmUps, List<Served> servers)
             throws InterruptedException {
-        report.tell(name + " calls of ours and of grpc-java in turns");
+        report.progress(name + " calls of ours and of grpc-java in turns");
         var path = "usersvc.UserService/" + method;
         try (var load = new GrpcLoad(servers.get(0).port(), path, request);
-                var floorLoad = new GrpcLoad(servers.get(1).port(), path, request);
+                var baselineLoad = new GrpcLoad(servers.get(1).port(), path, request);
                 var directLoad = new GrpcLoad(servers.get(2).port(), path, request)) {
             var ours = new Cost(servers.get(0).process()::cpu, load::run);
-            var floor = new Cost(servers.get(1).process()::cpu, floorLoad::run);
+            var baseline = new Cost(servers.get(1).process()::cpu, baselineLoad::run);
             var direct = new Cost(servers.get(2).process()::cpu, directLoad::run);
-            compare(List.of(ours, floor, direct), warmUps);
+            compare(List.of(ours, baseline, direct), warmUps);
             report.line(
                     "%-9s a call costs the server %.1f us, of grpc-java %.1f us, with"
                             + " directExecutor() %.1f us",
-                    name, ours.micros(), floor.micros(), direct.micros());
-            report.key("grpc." + name + ".us", ours.micros());
-            report.key("grpc." + name + ".ratio", ours.micros() / floor.micros());
-            report.key("grpc." + name + ".direct.ratio", ours.micros() / direct.micros());
+                    name, ours.micros(), baseline.micros(), direct.micros());
+            report.result("grpc." + name + ".us", ours.micros());
+            report.result("grpc." + name + ".ratio", ours.micros() / baseline.micros());
+            report.result("grpc." + name + ".direct.ratio", ours.micros() / direct.micros());
         }
     }
 
     /** Both call the same server, from this process. */
     private void clients(int port) throws InterruptedException {
-        report.tell("calls by our client and by that of grpc-java in turns");
+        report.progress("calls by our client and by that of grpc-java in turns");
         var address = OneCaller.calling("grpc://127.0.0.1:" + port);
         try (var application = Application.with(address);
-                var byHand = new FloorGrpcClient(port)) {
+                var byHand = new BaselineGrpcClient(port)) {
             var users = UserServiceClient.of(application.client("usersvc"));
             var ours = new Cost(GrpcSpeed::cpu, time -> GrpcCallers.run(users::getUser, time));
-            var floor = new Cost(GrpcSpeed::cpu, time -> GrpcCallers.run(byHand::getUser, time));
-            compare(List.of(ours, floor), WARM_UPS);
+            var baseline = new Cost(GrpcSpeed::cpu, time -> GrpcCallers.run(byHand::getUser, time));
+            compare(List.of(ours, baseline), WARM_UPS);
             report.line(
                     "%-9s a call costs the caller %.1f us, with grpc-java %.1f us",
-                    "client", ours.micros(), floor.micros());
-            report.key("grpc.client.us", ours.micros());
-            report.key("grpc.client.ratio", ours.micros() / floor.micros());
+                    "client", ours.micros(), baseline.micros());
+            report.result("grpc.client.us", ours.micros());
+            report.result("grpc.client.ratio", ours.micros() / baseline.micros());
         }
     }
 

@@ -61,8 +61,8 @@ final class HeavyRoutes {
     }
 
     /** The request for one of the routes. */
-    static Ask ask(String path, Duration time) {
-        return Ask.get(path + "?millis=" + time.toMillis());
+    static BenchRequest request(String path, Duration time) {
+        return BenchRequest.get(path + "?millis=" + time.toMillis());
     }
 
     private static Route timed(String path, Consumer<Duration> work) {
@@ -95,11 +95,11 @@ final class HeavyRoutes {
     /** Keeps a core busy for this time; returns the number of iterations. */
     static long compute(Duration time) {
         var end = System.nanoTime() + time.toNanos();
-        long looks = 0;
+        long iterations = 0;
         while (System.nanoTime() < end) {
-            looks++;
+            iterations++;
         }
-        return looks;
+        return iterations;
     }
 
     private static void fail(Duration time) {

@@ -29,31 +29,31 @@ final class KilledNodes {
         try (var systems = Systems.registries(report)) {
             measure(systems, report);
         }
-        LonelyNetwork.run(plan.lonely("killed"), report);
+        IsolatedNetwork.run(plan.isolatedArguments("killed"), report);
     }
 
     /** Measures all systems concurrently, since most of the time is spent waiting. */
     static void measure(Systems systems, Report report) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var seconds = new ArrayList<Future<Double>>();
-            for (var meeting : systems.meetings()) {
-                report.tell("kills a node, and waits until all know: " + meeting.name());
-                seconds.add(threads.submit(() -> seconds(meeting, SERVICE)));
+            for (var backend : systems.backends()) {
+                report.progress("kills a node, and waits until all know: " + backend.name());
+                seconds.add(threads.submit(() -> seconds(backend, SERVICE)));
             }
             for (int i = 0; i < seconds.size(); i++) {
-                report(systems.meetings().get(i).name(), result(seconds.get(i)), report);
+                report(systems.backends().get(i).name(), result(seconds.get(i)), report);
             }
         }
     }
 
     private static void report(String name, double seconds, Report report) {
         report.line("%-9s no client chooses a killed node after %6.2f s", name, seconds);
-        report.key("killed." + name + ".s", seconds);
+        report.result("killed." + name + ".s", seconds);
     }
 
     private static <T> T result(Future<T> future) throws InterruptedException {
         try {
-            return future.get(2 * SystemsPlan.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return future.get(2 * SystemsPlan.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failure) {
             future.cancel(true);
             throw new IllegalStateException("a killed node is not given up", failure);
@@ -65,13 +65,13 @@ final class KilledNodes {
      *
      * @param service a service that has no other node
      */
-    static double seconds(Systems.Meeting meeting, String service) throws Exception {
+    static double seconds(Systems.SystemBackend backend, String service) throws Exception {
         var clients = new ArrayList<Registry>();
-        var environment = new HashMap<>(meeting.environment(0));
+        var environment = new HashMap<>(backend.environment(0));
         environment.put("GDD_SERVICE_NAME", service);
-        try (var node = ServerProcess.whole("users", environment)) {
+        try (var node = ServerProcess.startWithAllLibraries("users", environment)) {
             for (int i = 1; i <= CLIENTS; i++) {
-                clients.add(meeting.open(i));
+                clients.add(backend.open(i));
             }
             var watches = clients.stream().map(client -> client.watch(service)).toList();
             awaitAll(watches, true);

@@ -41,10 +41,10 @@ final class Main {
             case "lonely-systems" -> SystemsBench.runMulticast(Arrays.asList(rest));
             case "zookeeper" -> ZooKeeperHost.run(rest[0], rest[1]);
             case "gossip-nodes" -> GossipNodes.run(rest);
-            case "floor" -> FloorServer.run(number("--port", rest));
-            case "floor-grpc" -> FloorGrpc.run(number("--port", rest));
-            case "floor-gateway" -> FloorGateway.run(number("--port", rest), upstreamPort());
-            default -> wrongUse();
+            case "floor" -> BaselineServer.run(number("--port", rest));
+            case "floor-grpc" -> BaselineGrpc.run(number("--port", rest));
+            case "floor-gateway" -> BaselineGateway.run(number("--port", rest), upstreamPort());
+            default -> exitWithUsage();
         }
     }
 
@@ -69,7 +69,7 @@ final class Main {
             case "systems" -> SystemsBench.run(arguments);
             case "soak" -> soak(operands);
             case "kill" -> KillBench.run(operands.isEmpty() ? "KILL" : operands.getFirst());
-            default -> wrongUse();
+            default -> exitWithUsage();
         }
     }
 
@@ -80,8 +80,8 @@ final class Main {
     }
 
     private static void soak(List<String> arguments) {
-        var isKept = Soak.run(SoakPlan.of(arguments));
-        System.exit(isKept ? 0 : 1);
+        var passed = Soak.run(SoakPlan.of(arguments));
+        System.exit(passed ? 0 : 1);
     }
 
     private static void users(String[] args) {
@@ -117,7 +117,7 @@ final class Main {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
-    private static void wrongUse() {
+    private static void exitWithUsage() {
         System.err.println(
                 "usage: bench http|fair|frameworks|gossip|rpc|systems [--quick], bench gossip"
                     + " --packets, bench kill KILL|TERM|INT|rolling, bench soak, or a server:"

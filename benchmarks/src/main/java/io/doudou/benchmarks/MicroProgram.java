@@ -13,7 +13,7 @@ final class MicroProgram {
     private static final Path PROGRAM = Path.of("benchmarks/target/go/micro").toAbsolutePath();
 
     /** The readiness probe: go-micro's servers respond to any request. */
-    private static final Ask ANYTHING = Ask.get("/");
+    private static final BenchRequest ANYTHING = BenchRequest.get("/");
 
     private MicroProgram() {}
 
@@ -28,7 +28,7 @@ final class MicroProgram {
     }
 
     /** The user service, announced by multicast DNS. */
-    static ServerProcess foundUsers() {
+    static ServerProcess mdnsUsers() {
         var command = List.of(PROGRAM.toString(), "users", "--mdns");
         return ServerProcess.program("micro-users", command, Map.of(), ANYTHING);
     }
@@ -36,7 +36,7 @@ final class MicroProgram {
     /** The gateway, which makes one call per request. */
     static ServerProcess gateway(ServerProcess users) {
         var command = List.of(PROGRAM.toString(), "gateway", "--nodes", users.address());
-        return ServerProcess.program("micro-gateway", command, Map.of(), Ask.postPage());
+        return ServerProcess.program("micro-gateway", command, Map.of(), BenchRequest.postPage());
     }
 
     /** Runs a subcommand to completion, and returns the numbers that it prints. */

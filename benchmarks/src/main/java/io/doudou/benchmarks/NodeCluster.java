@@ -24,7 +24,7 @@ final class NodeCluster implements AutoCloseable {
             Map.of("GDD_MEM_HOST", "127.0.0.1", "GDD_MEM_BIND", "127.0.0.1");
 
     private static final String SERVICE = "usersvc";
-    private static final Duration FOUND_MAX = Duration.ofSeconds(20);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration RETRY = Duration.ofMillis(50);
 
     private final String server;
@@ -111,7 +111,7 @@ final class NodeCluster implements AutoCloseable {
 
     /** Waits until the service responds. */
     static void awaitFound(UserService users) {
-        var end = System.nanoTime() + FOUND_MAX.toNanos();
+        var end = System.nanoTime() + DISCOVERY_TIMEOUT.toNanos();
         while (true) {
             try {
                 users.getUser(1);

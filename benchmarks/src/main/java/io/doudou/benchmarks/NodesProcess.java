@@ -21,25 +21,25 @@ import java.util.concurrent.TimeoutException;
 record NodesProcess(String name, Process process) implements AutoCloseable {
 
     /** More than any command may take, since the members themselves give up sooner. */
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Path BUILDS = Path.of("benchmarks/target/go");
 
     /** Starts Doudou members. */
-    static NodesProcess ours(String profile, String meta, boolean alone) {
-        var command = ServerProcess.part(ServerProcess.JVM, "gossip-nodes", profile, meta);
-        return start("ours, " + profile, command, alone);
+    static NodesProcess ours(String profile, String meta, boolean isIsolated) {
+        var command = ServerProcess.mainCommand(ServerProcess.JVM, "gossip-nodes", profile, meta);
+        return start("ours, " + profile, command, isIsolated);
     }
 
     /** Starts memberlist members with its LAN settings. Needs Go. */
-    static NodesProcess original(String meta, boolean alone) {
+    static NodesProcess memberlist(String meta, boolean isIsolated) {
         var program = BUILDS.resolve("nodes").toAbsolutePath();
         Programs.buildGo(Path.of("benchmarks/src/main/go"), program);
-        return start("memberlist, lan", List.of(program.toString(), meta), alone);
+        return start("memberlist, lan", List.of(program.toString(), meta), isIsolated);
     }
 
-    private static NodesProcess start(String name, List<String> program, boolean alone) {
-        var command = alone ? LonelyNetwork.command(program) : program;
+    private static NodesProcess start(String name, List<String> program, boolean isIsolated) {
+        var command = isIsolated ? IsolatedNetwork.command(program) : program;
         var builder = new ProcessBuilder(command);
         builder.redirectError(ProcessBuilder.Redirect.INHERIT);
         try {
@@ -54,17 +54,17 @@ record NodesProcess(String name, Process process) implements AutoCloseable {
      *
      * @throws IllegalStateException when the process ended, or did not respond in time
      */
-    double ask(String command) {
+    double execute(String command) {
         try {
             process.outputWriter(UTF_8).append(command).append('\n').flush();
-            var answer =
+            var reply =
                     CompletableFuture.supplyAsync(this::line, Thread.ofPlatform().daemon()::start);
-            return Double.parseDouble(answer.get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS));
+            return Double.parseDouble(reply.get(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         } catch (IOException failure) {
             throw new UncheckedIOException(name + " does not answer: " + command, failure);
-        } catch (TimeoutException silent) {
+        } catch (TimeoutException timeout) {
             throw new IllegalStateException(
-                    name + " did not answer within " + ANSWER_MAX + ": " + command, silent);
+                    name + " did not answer within " + COMMAND_TIMEOUT + ": " + command, timeout);
         } catch (ExecutionException | InterruptedException failure) {
             throw new IllegalStateException(name + " ended at: " + command, failure);
         }
@@ -72,11 +72,11 @@ record NodesProcess(String name, Process process) implements AutoCloseable {
 
     private String line() {
         try {
-            var answer = process.inputReader(UTF_8).readLine();
-            if (answer == null) {
+            var reply = process.inputReader(UTF_8).readLine();
+            if (reply == null) {
                 throw new IllegalStateException("its output ended");
             }
-            return answer;
+            return reply;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

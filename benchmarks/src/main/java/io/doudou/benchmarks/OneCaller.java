@@ -37,29 +37,29 @@ final class OneCaller {
     /** The latency of the calls of one turn, in microseconds. */
     private record Latency(double p50, double p99) {}
 
-    void measure(ServerProcess users, ServerProcess originalUsers) {
+    void measure(ServerProcess users, ServerProcess goMicroUsers) {
         try (var application = Application.with(calling("mucp://" + users.address()))) {
             var client = UserServiceClient.of(application.client("usersvc"));
             turn(client);
             var ours = new ArrayList<Latency>();
-            var originals = new ArrayList<Latency>();
+            var goMicroTurns = new ArrayList<Latency>();
             for (int i = 0; i < plan.slices(); i++) {
-                report.tell("one caller: turn " + (i + 1) + " of " + plan.slices());
+                report.progress("one caller: turn " + (i + 1) + " of " + plan.slices());
                 ours.add(turn(client));
-                originals.add(original(originalUsers));
+                goMicroTurns.add(goMicroTurn(goMicroUsers));
             }
             var own = report("one caller", ours);
-            var original = report("one caller, go-micro", originals);
-            report.key("rpc.p50.us", own.p50());
-            report.key("rpc.p50.ratio.gomicro", own.p50() / original.p50());
-            report.key("rpc.p99.us", own.p99());
+            var goMicro = report("one caller, go-micro", goMicroTurns);
+            report.result("rpc.p50.us", own.p50());
+            report.result("rpc.p50.ratio.gomicro", own.p50() / goMicro.p50());
+            report.result("rpc.p99.us", own.p99());
         }
     }
 
     /** Reports and returns the medians of all turns. */
     private Latency report(String name, List<Latency> turns) {
-        var p50 = Figures.median(turns, Latency::p50);
-        var p99 = Figures.median(turns, Latency::p99);
+        var p50 = ServerResults.median(turns, Latency::p50);
+        var p99 = ServerResults.median(turns, Latency::p99);
         report.line("%-28s p50 %6.0f us  p99 %6.0f us", name, p50, p99);
         return new Latency(p50, p99);
     }
@@ -91,7 +91,7 @@ final class OneCaller {
         return new Latency(nanos[count / 2] / 1e3, nanos[(int) (count * 0.99)] / 1e3);
     }
 
-    private Latency original(ServerProcess users) {
+    private Latency goMicroTurn(ServerProcess users) {
         var seconds = Long.toString(Math.max(1, plan.calls().toSeconds()));
         var numbers =
                 MicroProgram.numbers("calls", "--nodes", users.address(), "--seconds", seconds);

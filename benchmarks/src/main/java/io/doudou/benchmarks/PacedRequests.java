@@ -23,13 +23,13 @@ import java.util.concurrent.atomic.LongAccumulator;
 final class PacedRequests implements AutoCloseable {
 
     /** A request without a response after this time counts as unanswered. */
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final int port;
     private final Kind kind;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Deque<PlainConnection> idle = new ConcurrentLinkedDeque<>();
-    private final Queue<Long> late = new ConcurrentLinkedQueue<>();
+    private final Queue<Long> latencies = new ConcurrentLinkedQueue<>();
     private final LongAccumulator sentLate = new LongAccumulator(Math::max, 0);
     private final Queue<String> unanswered = new ConcurrentLinkedQueue<>();
     private final Thread pace;
@@ -42,7 +42,12 @@ final class PacedRequests implements AutoCloseable {
      * @param delay how long the response takes on an idle server
      * @param isNewConnection whether each request has a connection of its own
      */
-    record Kind(String name, Ask ask, int perSecond, Duration delay, boolean isNewConnection) {}
+    record Kind(
+            String name,
+            BenchRequest request,
+            int perSecond,
+            Duration delay,
+            boolean isNewConnection) {}
 
     private PacedRequests(int port, Kind kind) {
         this.port = port;
@@ -62,17 +67,17 @@ final class PacedRequests implements AutoCloseable {
         for (var due = System.nanoTime(); !stopped; due += everyNanos) {
             Pause.until(due);
             var begin = due;
-            threads.execute(() -> ask(begin));
+            threads.execute(() -> send(begin));
         }
     }
 
-    private void ask(long begin) {
+    private void send(long begin) {
         sentLate.accumulate(System.nanoTime() - begin);
         try {
             var connection = connection();
             try {
-                connection.ask(kind.ask().bytes(port));
-                late.add(System.nanoTime() - begin - kind.delay().toNanos());
+                connection.exchange(kind.request().bytes(port));
+                latencies.add(System.nanoTime() - begin - kind.delay().toNanos());
             } catch (IOException failure) {
                 connection.close();
                 throw failure;
@@ -89,7 +94,7 @@ final class PacedRequests implements AutoCloseable {
 
     private PlainConnection connection() throws IOException {
         var free = idle.poll();
-        return free == null ? new PlainConnection(port, LIMIT) : free;
+        return free == null ? new PlainConnection(port, TIMEOUT) : free;
     }
 
     void sendNoMore() {
@@ -104,7 +109,7 @@ final class PacedRequests implements AutoCloseable {
         for (var connection = idle.poll(); connection != null; connection = idle.poll()) {
             connection.close();
         }
-        var nanos = late.stream().mapToLong(Long::longValue).sorted().toArray();
+        var nanos = latencies.stream().mapToLong(Long::longValue).sorted().toArray();
         return new Outcome(kind.name(), nanos, List.copyOf(unanswered), sentLate.get());
     }
 
@@ -116,26 +121,28 @@ final class PacedRequests implements AutoCloseable {
     /**
      * The results of the requests.
      *
-     * @param lateNanos each response's latency minus {@link Kind#delay}, sorted
+     * @param latencyNanos each response's latency minus {@link Kind#delay}, sorted
      * @param unanswered the reason for each request without a 2xx response
      * @param sentLateNanos the longest delay between a request being due and this process sending
-     *     it; it is included in {@code lateNanos}, but not caused by the server
+     *     it; it is included in {@code latencyNanos}, but not caused by the server
      */
-    record Outcome(String name, long[] lateNanos, List<String> unanswered, long sentLateNanos) {
+    record Outcome(String name, long[] latencyNanos, List<String> unanswered, long sentLateNanos) {
 
-        double atMs(double share) {
-            var last = lateNanos.length - 1;
-            return last < 0 ? 0 : lateNanos[(int) Math.round(share * last)] / 1e6;
+        double quantileMs(double quantile) {
+            var last = latencyNanos.length - 1;
+            return last < 0 ? 0 : latencyNanos[(int) Math.round(quantile * last)] / 1e6;
         }
 
         double maxMs() {
-            return atMs(1);
+            return quantileMs(1);
         }
 
         /** Merges the outcomes into one. */
         static Outcome all(List<Outcome> outcomes) {
             var nanos =
-                    outcomes.stream().flatMapToLong(each -> Arrays.stream(each.lateNanos)).sorted();
+                    outcomes.stream()
+                            .flatMapToLong(each -> Arrays.stream(each.latencyNanos))
+                            .sorted();
             var unanswered = outcomes.stream().flatMap(each -> each.unanswered.stream()).toList();
             var sent = outcomes.stream().mapToLong(Outcome::sentLateNanos).max().orElse(0);
             return new Outcome("all", nanos.toArray(), unanswered, sent);

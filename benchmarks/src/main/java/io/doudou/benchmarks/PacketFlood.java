@@ -39,14 +39,14 @@ final class PacketFlood implements AutoCloseable {
     private static final long PAUSE_NANOS = 20_000;
 
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
-    private static final int ANSWER_BYTES_MAX = 1_500;
+    private static final int RESPONSE_BYTES_MAX = 1_500;
 
     private final PacketCodec codec =
             new PacketCodec(Envelope.plain(), WireLimits.STANDARD, new SecureRandom());
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES_MAX);
+    private final ByteBuffer response = ByteBuffer.allocateDirect(RESPONSE_BYTES_MAX);
     private final DatagramChannel channel;
     private final ByteBuffer ping;
-    private final ByteBuffer news;
+    private final ByteBuffer gossip;
 
     /** The result of one period of pings. */
     record Count(long answered, Duration time) {
@@ -65,9 +65,9 @@ final class PacketFlood implements AutoCloseable {
         var own = new Address(Host.of(LOOPBACK), channel.socket().getLocalPort());
         var alive = codec.encode(new Alive(1, "flood", own, Bytes.of(meta), Versions.STANDARD));
         var message = codec.encode(new UserMessage(Bytes.of("counted")));
-        this.news = packet(List.of(alive, message));
+        this.gossip = packet(List.of(alive, message));
         this.ping = packet(List.of(codec.encode(new Ping(1, target, Source.NONE))));
-        channel.write(news.rewind());
+        channel.write(gossip.rewind());
     }
 
     private ByteBuffer packet(List<byte[]> parts) {
@@ -79,10 +79,10 @@ final class PacketFlood implements AutoCloseable {
      * Sends gossip for the given time: its own first announcement, which the target already knows,
      * and an application message. These get no response, so any excess is dropped.
      */
-    void news(Duration length) throws IOException {
+    void gossip(Duration length) throws IOException {
         var end = System.nanoTime() + length.toNanos();
         while (System.nanoTime() < end) {
-            channel.write(news.rewind());
+            channel.write(gossip.rewind());
         }
     }
 
@@ -90,21 +90,21 @@ final class PacketFlood implements AutoCloseable {
     Count pings(Duration length) throws IOException {
         var begin = System.nanoTime();
         var end = begin + length.toNanos();
-        var heard = begin;
+        var lastResponse = begin;
         long answered = 0;
-        long onTheirWay = 0;
+        long inFlight = 0;
         for (var now = begin; now < end; now = System.nanoTime()) {
-            for (; onTheirWay < WINDOW; onTheirWay++) {
+            for (; inFlight < WINDOW; inFlight++) {
                 channel.write(ping.rewind());
             }
             var got = receive();
             answered += got;
             if (got > 0) {
-                heard = now;
-                onTheirWay = Math.max(0, onTheirWay - got);
-            } else if (now - heard > LOST_NANOS) {
-                heard = now;
-                onTheirWay = 0;
+                lastResponse = now;
+                inFlight = Math.max(0, inFlight - got);
+            } else if (now - lastResponse > LOST_NANOS) {
+                lastResponse = now;
+                inFlight = 0;
             } else {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -115,7 +115,7 @@ final class PacketFlood implements AutoCloseable {
     /** Reads all received packets, and returns the number of responses. */
     private long receive() throws IOException {
         long count = 0;
-        while (channel.read(answer.clear()) > 0) {
+        while (channel.read(response.clear()) > 0) {
             count++;
         }
         return count;

@@ -24,7 +24,7 @@ final class Pause {
     static void untilEnded(Thread thread) {
         try {
             thread.join();
-        } catch (InterruptedException inAHurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -20,10 +20,10 @@ final class PlainConnection implements AutoCloseable {
     /**
      * Connects.
      *
-     * @param limit for connecting and for each read
+     * @param timeout for connecting and for each read
      */
-    PlainConnection(int port, Duration limit) throws IOException {
-        var millis = (int) limit.toMillis();
+    PlainConnection(int port, Duration timeout) throws IOException {
+        var millis = (int) timeout.toMillis();
         try {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), millis);
             socket.setTcpNoDelay(true);
@@ -40,12 +40,12 @@ final class PlainConnection implements AutoCloseable {
      *
      * @throws IOException also when the status is not 2xx
      */
-    void ask(byte[] request) throws IOException {
-        ask(request, 1);
+    void exchange(byte[] request) throws IOException {
+        exchange(request, 1);
     }
 
     /** Sends several requests together, and reads their responses. */
-    void ask(byte[] requests, int count) throws IOException {
+    void exchange(byte[] requests, int count) throws IOException {
         socket.getOutputStream().write(requests);
         for (int i = 0; i < count; i++) {
             in.skipNBytes(headers());
@@ -57,7 +57,7 @@ final class PlainConnection implements AutoCloseable {
      *
      * @throws IOException also when the status is not 2xx
      */
-    String askForText(byte[] request) throws IOException {
+    String exchangeForText(byte[] request) throws IOException {
         socket.getOutputStream().write(request);
         return new String(in.readNBytes((int) headers()), UTF_8);
     }

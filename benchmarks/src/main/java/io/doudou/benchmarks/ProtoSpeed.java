@@ -72,14 +72,14 @@ final class ProtoSpeed {
                     pair.theirs.micros(),
                     pair.theirs.garbage());
         }
-        report.key("proto.us", both.ours.micros());
-        report.key("proto.floor.us", both.theirs.micros());
-        report.key("proto.ratio", both.ratio());
-        report.key("proto.alone.ratio", alone.ratio());
-        report.key("proto.read.ratio", reading.ratio());
-        report.key("proto.write.ratio", writing.ratio());
-        report.key("proto.garbage.bytes", both.ours.garbage());
-        report.key("proto.floor.garbage.bytes", both.theirs.garbage());
+        report.result("proto.us", both.ours.micros());
+        report.result("proto.floor.us", both.theirs.micros());
+        report.result("proto.ratio", both.ratio());
+        report.result("proto.alone.ratio", alone.ratio());
+        report.result("proto.read.ratio", reading.ratio());
+        report.result("proto.write.ratio", writing.ratio());
+        report.result("proto.garbage.bytes", both.ours.garbage());
+        report.result("proto.floor.garbage.bytes", both.theirs.garbage());
     }
 
     private Pair both(String name) {
@@ -87,8 +87,8 @@ final class ProtoSpeed {
     }
 
     private void checkAlike() {
-        var floor = theirPage.toByteArray();
-        if (!Arrays.equals(floor, message) || !Arrays.equals(write(read(floor)), floor)) {
+        var baseline = theirPage.toByteArray();
+        if (!Arrays.equals(baseline, message) || !Arrays.equals(write(read(baseline)), baseline)) {
             throw new IllegalStateException("the bytes differ");
         }
     }
@@ -135,9 +135,9 @@ final class ProtoSpeed {
             this.theirs = new Cost(theirs);
         }
 
-        void measure(boolean counts) {
-            ours.measure(counts);
-            theirs.measure(counts);
+        void measure(boolean isRecorded) {
+            ours.measure(isRecorded);
+            theirs.measure(isRecorded);
         }
 
         double ratio() {
@@ -156,24 +156,24 @@ final class ProtoSpeed {
             this.work = work;
         }
 
-        void measure(boolean counts) {
+        void measure(boolean isRecorded) {
             long bytes = threads.getCurrentThreadAllocatedBytes();
             long begin = threads.getCurrentThreadCpuTime();
             int made = run(work);
             long nanos = threads.getCurrentThreadCpuTime() - begin;
             long allocated = threads.getCurrentThreadAllocatedBytes() - bytes;
-            if (counts) {
+            if (isRecorded) {
                 micros.add(nanos / 1e3 / made);
                 garbage.add((double) allocated / made);
             }
         }
 
         double micros() {
-            return Figures.median(micros);
+            return ServerResults.median(micros);
         }
 
         double garbage() {
-            return Figures.median(garbage);
+            return ServerResults.median(garbage);
         }
     }
 }

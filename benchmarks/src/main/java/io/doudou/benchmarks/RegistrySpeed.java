@@ -26,7 +26,7 @@ final class RegistrySpeed {
     private static final String USERS = "users";
 
     /** Ends a call before anything is sent. */
-    private static final Fault ENOUGH = new Fault(400, "enough", "a node was chosen");
+    private static final Fault ABORT = new Fault(400, "enough", "a node was chosen");
 
     private final SystemsPlan plan;
     private final Report report;
@@ -49,12 +49,12 @@ final class RegistrySpeed {
         try (var systems = Systems.registries(report)) {
             measure(systems, plan, report);
         }
-        LonelyNetwork.run(plan.lonely("registries"), report);
+        IsolatedNetwork.run(plan.isolatedArguments("registries"), report);
     }
 
     static void measure(Systems systems, SystemsPlan plan, Report report) {
         try (var node = node()) {
-            systems.meetings().forEach(new RegistrySpeed(plan, report, node)::of);
+            systems.backends().forEach(new RegistrySpeed(plan, report, node)::of);
         }
     }
 
@@ -62,28 +62,28 @@ final class RegistrySpeed {
         return Application.onFreePort(Settings.none()).start();
     }
 
-    private void of(Systems.Meeting meeting) {
-        report.tell("registers and looks up: " + meeting.name());
-        try (var here = meeting.open(0);
-                var there = meeting.open(1)) {
-            of(meeting.name(), here, there);
+    private void of(Systems.SystemBackend backend) {
+        report.progress("registers and looks up: " + backend.name());
+        try (var publisher = backend.open(0);
+                var consumer = backend.open(1)) {
+            of(backend.name(), publisher, consumer);
         }
     }
 
-    private void of(String name, Registry here, Registry there) {
-        var nanos = registrations(here);
-        var middle = nanos[nanos.length / 2] / 1e3;
-        var late = nanos[nanos.length * 99 / 100] / 1e3;
-        var first = firstLookUp(there);
-        var further = perChoice(there);
+    private void of(String name, Registry publisher, Registry consumer) {
+        var nanos = registrations(publisher);
+        var median = nanos[nanos.length / 2] / 1e3;
+        var p99 = nanos[nanos.length * 99 / 100] / 1e3;
+        var first = firstLookUp(consumer);
+        var selection = perChoice(consumer);
         report.line(
                 "%-9s registers in %8.1f us, p99 %9.1f us; is found in %9.1f us; a client chooses"
                         + " it in %6.3f us",
-                name, middle, late, first, further);
-        report.key("registry." + name + ".register.us", middle);
-        report.key("registry." + name + ".register.p99.us", late);
-        report.key("registry." + name + ".first.us", first);
-        report.key("registry." + name + ".lookup.us", further);
+                name, median, p99, first, selection);
+        report.result("registry." + name + ".register.us", median);
+        report.result("registry." + name + ".register.p99.us", p99);
+        report.result("registry." + name + ".first.us", first);
+        report.result("registry." + name + ".lookup.us", selection);
     }
 
     /** The sorted durations of the registrations; the node stays registered afterwards. */
@@ -103,7 +103,7 @@ final class RegistrySpeed {
     private static double firstLookUp(Registry registry) {
         long begin = System.nanoTime();
         while (registry.lookup(USERS).isEmpty()) {
-            if (System.nanoTime() - begin > SystemsPlan.PATIENCE.toNanos()) {
+            if (System.nanoTime() - begin > SystemsPlan.TIMEOUT.toNanos()) {
                 throw new IllegalStateException("what was registered is not found");
             }
         }
@@ -121,7 +121,7 @@ final class RegistrySpeed {
             caller.callFilter(
                     (attempt, next) -> {
                         chosen.setPlain(System.nanoTime());
-                        throw ENOUGH;
+                        throw ABORT;
                     });
             var users = UserServiceClient.of(caller.client(USERS));
             choices(users, chosen, plan.lookUps());
@@ -137,7 +137,7 @@ final class RegistrySpeed {
         for (long begin = System.nanoTime(); begin - end < 0; begin = System.nanoTime()) {
             try {
                 users.getUser(1);
-            } catch (Fault enough) {
+            } catch (Fault aborted) {
                 nanos.add(chosen.getPlain() - begin);
             }
         }

@@ -38,7 +38,7 @@ final class ReloadTime {
         var project = folder.resolve("hello");
         var process = run(project, log, Map.of("GDD_PORT", "" + port), "svc", "run", "-w");
         try {
-            return Figures.median(seconds(project, port, log));
+            return ServerResults.median(seconds(project, port, log));
         } finally {
             Programs.stop(process);
             Programs.delete(folder);
@@ -61,7 +61,7 @@ final class ReloadTime {
     private static Duration await(int port, String name, Duration limit, Path log)
             throws IOException {
         var begin = System.nanoTime();
-        while (!answer(port).contains(name)) {
+        while (!response(port).contains(name)) {
             if (System.nanoTime() - begin > limit.toNanos()) {
                 throw new IllegalStateException("no " + name + " from:\n" + Files.readString(log));
             }
@@ -70,7 +70,7 @@ final class ReloadTime {
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 
-    private static String answer(int port) {
+    private static String response(int port) {
         try (var in = URI.create("http://127.0.0.1:" + port + "/user?id=1").toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8);
         } catch (IOException notYet) {

@@ -17,10 +17,10 @@ final class Report {
     private final long beginNanos = System.nanoTime();
     private final double beginLoad = load();
     private final List<String> lines = new ArrayList<>();
-    private final Map<String, Double> keys = new LinkedHashMap<>();
+    private final Map<String, Double> results = new LinkedHashMap<>();
 
     /** Prints progress to standard error. */
-    void tell(String what) {
+    void progress(String what) {
         var seconds = (System.nanoTime() - beginNanos) / 1_000_000_000;
         System.err.printf("%4d s  %s%n", seconds, what);
     }
@@ -28,17 +28,17 @@ final class Report {
     /** A result, in the format of {@link String#format}. */
     @SuppressWarnings("AnnotateFormatMethod") // The annotation would need a library.
     void line(String format, Object... values) {
-        keep(String.format(Locale.ROOT, format, values));
+        print(String.format(Locale.ROOT, format, values));
     }
 
-    private void keep(String line) {
+    private void print(String line) {
         System.out.println(line);
         lines.add(line);
     }
 
     /** Adds a machine-readable result. */
-    void key(String name, double value) {
-        keys.put(name, value);
+    void result(String name, double value) {
+        results.put(name, value);
     }
 
     /** The system load average at the start and now. */
@@ -52,28 +52,28 @@ final class Report {
 
     /** Prints the results. */
     void end() {
-        keys.forEach((name, value) -> line("%s=%.3f", name, value));
+        results.forEach((name, value) -> line("%s=%.3f", name, value));
     }
 
     /** Prints the results, and writes them into the table if the arguments ask for it. */
     void end(List<String> arguments) throws IOException {
         end();
-        Results.keep(arguments, loads(), lines);
+        Results.save(arguments, loads(), lines);
     }
 
     /** As {@link #end(List)}; the table also names the load generator. */
-    void end(List<String> arguments, Loader loader) throws IOException {
+    void end(List<String> arguments, LoadGenerator generator) throws IOException {
         end();
-        Results.keep(arguments, loader.name() + ", " + loads(), lines);
+        Results.save(arguments, generator.name() + ", " + loads(), lines);
     }
 
     /** Includes a line that another process's report printed. */
     void include(String line) {
         var parts = line.split("=", 2);
         if (line.matches("[a-z0-9._]+=[0-9.]+")) {
-            key(parts[0], Double.parseDouble(parts[1]));
+            result(parts[0], Double.parseDouble(parts[1]));
         } else {
-            keep(line);
+            print(line);
         }
     }
 }

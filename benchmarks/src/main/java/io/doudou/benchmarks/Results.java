@@ -29,10 +29,10 @@ final class Results {
 
     /**
      * The entry point for benchmarks with their own class path, which run this source file
-     * directly. The arguments are the load, and lines as for {@link #keep}.
+     * directly. The arguments are the load, and lines as for {@link #save}.
      */
     public static void main(String[] arguments) throws IOException {
-        keep(List.of("--record"), arguments[0], List.of(arguments));
+        save(List.of("--record"), arguments[0], List.of(arguments));
     }
 
     /**
@@ -42,7 +42,7 @@ final class Results {
      * @param load the machine's load during the run
      * @param lines those of the form {@code name=value} are results
      */
-    static void keep(List<String> arguments, String load, List<String> lines) throws IOException {
+    static void save(List<String> arguments, String load, List<String> lines) throws IOException {
         if (arguments.contains("--record")) {
             var text = Files.readString(FILE);
             var machine = machine();

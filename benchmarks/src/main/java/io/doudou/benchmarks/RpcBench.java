@@ -32,7 +32,7 @@ final class RpcBench {
 
     private final RpcPlan plan;
     private final List<String> parts;
-    private final Loader loader = Loader.best();
+    private final LoadGenerator generator = LoadGenerator.best();
     private final Report report = new Report();
 
     private RpcBench(RpcPlan plan, List<String> parts) {
@@ -43,10 +43,10 @@ final class RpcBench {
     static void run(List<String> arguments) throws IOException, InterruptedException {
         var bench = new RpcBench(RpcPlan.of(arguments), Parts.selected(arguments, PARTS));
         bench.measure(arguments.contains("--quick"));
-        bench.report.end(arguments, bench.loader);
+        bench.report.end(arguments, bench.generator);
     }
 
-    /** Runs the part {@code network}; this process is in a {@link LonelyNetwork}. */
+    /** Runs the part {@code network}; this process is in a {@link IsolatedNetwork}. */
     static void runMulticast(List<String> arguments) throws InterruptedException {
         var plan = RpcPlan.of(arguments);
         var report = new Report();
@@ -56,7 +56,7 @@ final class RpcBench {
     }
 
     private void measure(boolean quick) throws IOException, InterruptedException {
-        report.tell("builds the program on go-micro");
+        report.progress("builds the program on go-micro");
         MicroProgram.build();
         calls();
         if (parts.contains("kill")) {
@@ -72,27 +72,27 @@ final class RpcBench {
             broker();
         }
         if (parts.contains("network")) {
-            LonelyNetwork.run(List.of("lonely", quick ? "--quick" : "--full"), report);
+            IsolatedNetwork.run(List.of("lonely", quick ? "--quick" : "--full"), report);
         }
     }
 
     private void calls() throws IOException {
         try (var users = ServerProcess.start("users", Bench.SERVICE);
-                var original = MicroProgram.users()) {
+                var goMicro = MicroProgram.users()) {
             if (parts.contains("front")) {
-                new RpcFronts(plan, loader, report).measure(users, original);
+                new RpcGateways(plan, generator, report).measure(users, goMicro);
             }
             if (parts.contains("caller")) {
-                new OneCaller(plan, report).measure(users, original);
+                new OneCaller(plan, report).measure(users, goMicro);
             }
             if (parts.contains("memory")) {
-                KeptMemory.measure(users, report);
+                RetainedMemory.measure(users, report);
             }
         }
     }
 
     private void broker() throws InterruptedException {
-        report.tell("publishes " + plan.messages() + " messages in memory");
+        report.progress("publishes " + plan.messages() + " messages in memory");
         try (var broker = Broker.inMemory(Ticker.system(), new Random(1));
                 var speed = BrokerSpeed.of(broker, broker)) {
             speed.measure(plan.messages(), SINGLES, 1);
@@ -100,8 +100,8 @@ final class RpcBench {
             report.line(
                     "%-28s %.0f messages/s, p50 %.1f us",
                     "broker in memory", memory.perSecond(), memory.micros());
-            report.key("rpc.broker.memory.persec", memory.perSecond());
-            report.key("rpc.broker.memory.us", memory.micros());
+            report.result("rpc.broker.memory.persec", memory.perSecond());
+            report.result("rpc.broker.memory.us", memory.micros());
         }
     }
 }

@@ -19,33 +19,33 @@ final class RpcKill {
 
     /** Calls for the given time; one node of each pair is killed after a quarter of it. */
     static void measure(Duration time, Report report) throws IOException {
-        report.tell("two nodes for " + time.toSeconds() + " s, of which one is killed");
+        report.progress("two nodes for " + time.toSeconds() + " s, of which one is killed");
         try (var kept = ours();
                 var killed = ours();
-                var originalKept = MicroProgram.users();
-                var originalKilled = MicroProgram.users()) {
+                var goMicroKept = MicroProgram.users();
+                var goMicroKilled = MicroProgram.users()) {
             var addresses = "mucp://%s,mucp://%s".formatted(kept.address(), killed.address());
             try (var application = Application.with(OneCaller.calling(addresses));
                     var calls = calls(application)) {
-                var original = steady(originalKept, originalKilled, time);
+                var goMicro = steady(goMicroKept, goMicroKilled, time);
                 Pause.of(time.dividedBy(4));
                 killed.signal("KILL");
-                originalKilled.signal("KILL");
+                goMicroKilled.signal("KILL");
                 Pause.of(time.dividedBy(4).multipliedBy(3));
                 calls.stop();
-                report(calls, original.join(), report);
+                report(calls, goMicro.join(), report);
             }
         }
     }
 
     /** Go-micro's numbers are the calls that it made, and those that failed. */
-    private static void report(SteadyCalls calls, double[] original, Report report) {
+    private static void report(SteadyCalls calls, double[] goMicro, Report report) {
         calls.failures().forEach(failure -> report.line("  %s", failure));
         report.line(
                 "%-28s %d of %d calls failed; go-micro: %.0f of %.0f",
-                "one of two nodes killed", calls.lost(), calls.made(), original[1], original[0]);
-        report.key("rpc.kill.failed", (double) calls.lost());
-        report.key("rpc.kill.failed.gomicro", original[1]);
+                "one of two nodes killed", calls.lost(), calls.made(), goMicro[1], goMicro[0]);
+        report.result("rpc.kill.failed", (double) calls.lost());
+        report.result("rpc.kill.failed.gomicro", goMicro[1]);
     }
 
     private static SteadyCalls calls(Application application) {

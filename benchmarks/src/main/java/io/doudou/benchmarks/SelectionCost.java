@@ -28,7 +28,7 @@ final class SelectionCost {
     private SelectionCost() {}
 
     static void measure(Report report) {
-        report.tell("chooses among 1,000 nodes");
+        report.progress("chooses among 1,000 nodes");
         measure("round_robin", Selector.roundRobin(), report);
         measure("random", Selector.random(new SplittableRandom(SEED)), report);
         measure("smooth_weighted", Selector.smoothWeighted(), report);
@@ -57,11 +57,11 @@ final class SelectionCost {
             }
         }
         var warm = ROUNDS / 2;
-        var nanos = Figures.median(times.subList(warm, ROUNDS));
-        var allocated = Figures.median(garbage.subList(warm, ROUNDS));
+        var nanos = ServerResults.median(times.subList(warm, ROUNDS));
+        var allocated = ServerResults.median(garbage.subList(warm, ROUNDS));
         report.line("%-28s %7.1f ns, %5.1f bytes", "one of 1,000, " + name, nanos, allocated);
-        report.key("rpc.select." + name + ".ns", nanos);
-        report.key("rpc.select." + name + ".bytes", allocated);
+        report.result("rpc.select." + name + ".ns", nanos);
+        report.result("rpc.select." + name + ".bytes", allocated);
     }
 
     /** As an attempt does it: choose, begin, end. */

@@ -29,7 +29,7 @@ final class ServerProcess implements AutoCloseable {
     static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final int STARTS_MAX = 3;
-    private static final String TAKEN = "Address already in use";
+    private static final String PORT_IN_USE = "Address already in use";
     private static final Duration START_MAX = Duration.ofMinutes(5);
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos();
     private static final byte[] OK = "HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII);
@@ -48,7 +48,7 @@ final class ServerProcess implements AutoCloseable {
 
     /** Starts a server of this jar that serves {@code GET /user}, and waits until it responds. */
     static ServerProcess start(String name, Map<String, String> environment) {
-        return start(name, List.of(), environment, Ask.getUser());
+        return start(name, List.of(), environment, BenchRequest.getUser());
     }
 
     /**
@@ -59,7 +59,7 @@ final class ServerProcess implements AutoCloseable {
      * @param ready a request that gets a 200 as soon as the server is up
      */
     static ServerProcess start(
-            String name, List<String> jvm, Map<String, String> environment, Ask ready) {
+            String name, List<String> jvm, Map<String, String> environment, BenchRequest ready) {
         var jar = name.startsWith("floor") ? jar() : serviceJar();
         var options = new ArrayList<>(JVM);
         options.addAll(jvm);
@@ -67,15 +67,16 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Starts a server with all libraries of this jar, including those of external systems. */
-    static ServerProcess whole(String name, Map<String, String> environment) {
-        return program(name, part(JVM, name), environment, Ask.getUser());
+    static ServerProcess startWithAllLibraries(String name, Map<String, String> environment) {
+        return program(name, mainCommand(JVM, name), environment, BenchRequest.getUser());
     }
 
     /** Starts a service of {@code benchmarks/peer}, which has libraries of its own. */
     static ServerProcess peer(String name, Map<String, String> environment) {
         var jar = jar().resolveSibling("../peer/target/peer.jar").normalize();
         var program = List.of("-jar", jar.toString());
-        return program("peer-" + name, java(JVM, program, name), environment, Ask.getUser());
+        return program(
+                "peer-" + name, java(JVM, program, name), environment, BenchRequest.getUser());
     }
 
     /**
@@ -84,13 +85,16 @@ final class ServerProcess implements AutoCloseable {
      * @param name names its log file
      */
     static ServerProcess program(
-            String name, List<String> command, Map<String, String> environment, Ask ready) {
+            String name,
+            List<String> command,
+            Map<String, String> environment,
+            BenchRequest ready) {
         for (int left = STARTS_MAX; ; left--) {
             try {
                 return started(name, command, environment, ready);
             } catch (IllegalStateException failure) {
                 // Another program may have taken the port that was free a moment ago.
-                if (left == 1 || !String.valueOf(failure.getMessage()).contains(TAKEN)) {
+                if (left == 1 || !String.valueOf(failure.getMessage()).contains(PORT_IN_USE)) {
                     throw failure;
                 }
             }
@@ -98,13 +102,16 @@ final class ServerProcess implements AutoCloseable {
     }
 
     private static ServerProcess started(
-            String name, List<String> command, Map<String, String> environment, Ask ready) {
+            String name,
+            List<String> command,
+            Map<String, String> environment,
+            BenchRequest ready) {
         try {
             var port = freePort();
             var log = Files.createTempFile("bench-" + name, ".log");
             var begin = System.nanoTime();
             var process = process(command, environment, port, log);
-            awaitAnswer(process, port, ready, log);
+            awaitReady(process, port, ready, log);
             var start = Duration.ofNanos(System.nanoTime() - begin);
             return new ServerProcess(process, port, log, start);
         } catch (IOException failure) {
@@ -113,7 +120,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** The command that runs a part of this jar in another JVM, with all libraries. */
-    static List<String> part(List<String> jvm, String... arguments) {
+    static List<String> mainCommand(List<String> jvm, String... arguments) {
         return java(jvm, program(jar()), arguments);
     }
 
@@ -175,10 +182,10 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static void awaitAnswer(Process process, int port, Ask ready, Path log)
+    private static void awaitReady(Process process, int port, BenchRequest ready, Path log)
             throws IOException {
         var end = System.nanoTime() + START_MAX.toNanos();
-        while (!answers(port, ready)) {
+        while (!isReady(port, ready)) {
             if (!process.isAlive() || System.nanoTime() > end) {
                 process.destroyForcibly();
                 throw new IllegalStateException(
@@ -189,9 +196,9 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Polls over a plain socket, so as not to take CPU time from the starting server. */
-    private static boolean answers(int port, Ask ask) {
+    private static boolean isReady(int port, BenchRequest request) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(ask.bytes(port));
+            socket.getOutputStream().write(request.bytes(port));
             var status = socket.getInputStream().readNBytes(OK.length);
             return Arrays.equals(status, OK);
         } catch (IOException notYet) {
@@ -239,7 +246,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** All that the server printed. */
-    String printed() {
+    String output() {
         try {
             return Files.readString(log);
         } catch (IOException failure) {

@@ -20,7 +20,7 @@ final class ServiceJar {
 
     private static final String NAME = "doudou-service.jar";
 
-    private static final Pattern OF_A_SERVICE =
+    private static final Pattern SERVICE_LIBRARIES =
             Pattern.compile(
                     "lib/(jackson-core|jakarta|jspecify|nimbus|prometheus"
                         + "|doudou-(\\d|core|gomicro|gossip|grpc|http|log|management|mdns|process"
@@ -31,19 +31,21 @@ final class ServiceJar {
     private ServiceJar() {}
 
     /**
-     * A jar beside {@code whole} with the same classes; it is rebuilt when {@code whole} is newer.
+     * A jar beside {@code fullJar} with the same classes; it is rebuilt when {@code fullJar} is
+     * newer.
      */
-    static Path beside(Path whole) throws IOException {
-        var jar = whole.resolveSibling(NAME);
+    static Path beside(Path fullJar) throws IOException {
+        var jar = fullJar.resolveSibling(NAME);
         if (!Files.exists(jar)
-                || Files.getLastModifiedTime(jar).compareTo(Files.getLastModifiedTime(whole)) < 0) {
-            write(whole, jar);
+                || Files.getLastModifiedTime(jar).compareTo(Files.getLastModifiedTime(fullJar))
+                        < 0) {
+            write(fullJar, jar);
         }
         return jar;
     }
 
-    private static void write(Path whole, Path jar) throws IOException {
-        try (var in = new JarFile(whole.toFile());
+    private static void write(Path fullJar, Path jar) throws IOException {
+        try (var in = new JarFile(fullJar.toFile());
                 var out = new JarOutputStream(Files.newOutputStream(jar), manifest(in))) {
             for (var entry : Collections.list(in.entries())) {
                 if (!entry.getName().equals(JarFile.MANIFEST_NAME)) {
@@ -55,12 +57,12 @@ final class ServiceJar {
         }
     }
 
-    private static Manifest manifest(JarFile whole) throws IOException {
-        var manifest = new Manifest(whole.getManifest());
+    private static Manifest manifest(JarFile fullJar) throws IOException {
+        var manifest = new Manifest(fullJar.getManifest());
         var main = manifest.getMainAttributes();
         var libraries = new ArrayList<String>();
         for (var library : main.getValue(Attributes.Name.CLASS_PATH).split(" ")) {
-            if (OF_A_SERVICE.matcher(library).matches()) {
+            if (SERVICE_LIBRARIES.matcher(library).matches()) {
                 libraries.add(library);
             }
         }

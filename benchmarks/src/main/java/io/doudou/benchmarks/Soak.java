@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * all of them. The second and third node are restarted in turns. No call may fail. Meanwhile
  * programs in this process use Redis, NATS and Consul, whose servers fail in turns; see {@link
  * SystemSoak}. Within {@link #SETTLED_MAX} after the end, the first node and this process must use
- * at most {@link Footprint#MORE_MAX} more than after the warm-up.
+ * at most {@link Footprint#GROWTH_MAX} more than after the warm-up.
  */
 final class Soak {
 
@@ -43,14 +43,14 @@ final class Soak {
     /** Idle threads end after a minute. */
     private static final Duration SETTLED_MAX = Duration.ofSeconds(90);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     private final NodeCluster nodes;
     private final UserService users;
     private final SystemsSoak systems;
     private final int perSecond;
     private final Report report;
-    private final List<String> broken = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
 
     private Soak(
             NodeCluster nodes,
@@ -75,14 +75,14 @@ final class Soak {
         // Their warnings about servers that fail are to be expected; errors are not.
         LOGS_OF_SYSTEMS.forEach(each -> each.setLevel(Level.SEVERE));
         var report = new Report();
-        var broken = brokenOrFailed(plan, report);
-        broken.forEach(promise -> report.line("BROKEN: %s", promise));
-        report.line(broken.isEmpty() ? "every promise was kept" : "soak failed");
-        return broken.isEmpty();
+        var violations = violations(plan, report);
+        violations.forEach(violation -> report.line("BROKEN: %s", violation));
+        report.line(violations.isEmpty() ? "every promise was kept" : "soak failed");
+        return violations.isEmpty();
     }
 
     /** A soak that cannot continue has failed, too, and must not keep its process alive. */
-    private static List<String> brokenOrFailed(SoakPlan plan, Report report) {
+    private static List<String> violations(SoakPlan plan, Report report) {
         try (var systems = SystemsSoak.start(plan.systems(), report)) {
             return plan.isWithNodes()
                     ? withNodes(plan, systems, report)
@@ -95,7 +95,7 @@ final class Soak {
 
     private static List<String> withoutNodes(SoakPlan plan, SystemsSoak systems) {
         systems.begin(plan.time());
-        return systems.judge();
+        return systems.verify();
     }
 
     private static List<String> withNodes(SoakPlan plan, SystemsSoak systems, Report report)
@@ -105,23 +105,23 @@ final class Soak {
         try (var nodes = NodeCluster.start("heavy", NODES, settings);
                 var caller = nodes.caller()) {
             return new Soak(nodes, caller, systems, plan.callsPerSecond(), report)
-                    .broken(plan.time());
+                    .runChecks(plan.time());
         }
     }
 
-    private List<String> broken(Duration time) throws IOException {
-        report.tell("warms up for " + WARM.toSeconds() + " s");
+    private List<String> runChecks(Duration time) throws IOException {
+        report.progress("warms up for " + WARM.toSeconds() + " s");
         load(WARM, false);
-        Pause.of(BETWEEN_LOOKS);
+        Pause.of(POLL_INTERVAL);
         var before = footprints();
         var rest = time.minus(WARM);
-        report.tell("restarts nodes and servers of systems for " + rest.toSeconds() + " s");
+        report.progress("restarts nodes and servers of systems for " + rest.toSeconds() + " s");
         systems.begin(rest);
         load(rest, true);
-        broken.addAll(systems.judge());
+        violations.addAll(systems.verify());
         settle(before);
-        tellWarnings();
-        return broken;
+        printWarnings();
+        return violations;
     }
 
     private void load(Duration time, boolean isRestarting) {
@@ -134,14 +134,15 @@ final class Soak {
                 if (isRestarting) {
                     restart(1 + turn % (NODES - 1));
                 }
-                tell(gets, posts);
+                progress(gets, posts);
             }
             gets.stop();
             posts.stop();
-            judge("GET", gets);
-            judge("POST", posts);
+            verify("GET", gets);
+            verify("POST", posts);
             if (isRestarting && gets.omitted() + posts.omitted() > gets.made() + posts.made()) {
-                broken.add("the machine was too busy for half of the calls, so little was shown");
+                violations.add(
+                        "the machine was too busy for half of the calls, so little was shown");
             }
             bad.counts().forEach((kind, count) -> report.line("%8d x %s", count.sum(), kind));
         }
@@ -150,29 +151,29 @@ final class Soak {
     private void restart(int node) {
         var begin = System.nanoTime();
         if (!nodes.restart(node)) {
-            broken.add("node " + node + " did not end after SIGTERM and was killed");
+            violations.add("node " + node + " did not end after SIGTERM and was killed");
         }
         var start = nodes.node(node).startTime();
         var stop = Duration.ofNanos(System.nanoTime() - begin).minus(start);
-        report.tell(
+        report.progress(
                 "node %d ended after %d ms and was back after %d ms"
                         .formatted(node, stop.toMillis(), start.toMillis()));
     }
 
-    private void tell(SteadyCalls gets, SteadyCalls posts) {
+    private void progress(SteadyCalls gets, SteadyCalls posts) {
         var made = gets.made() + posts.made();
-        report.tell("%d calls made, %d lost".formatted(made, gets.lost() + posts.lost()));
+        report.progress("%d calls made, %d lost".formatted(made, gets.lost() + posts.lost()));
     }
 
-    private void judge(String method, SteadyCalls calls) {
+    private void verify(String method, SteadyCalls calls) {
         report.line(
                 "%8d calls by %s, %d lost, the slowest took %d ms; %d more than the machine could"
                         + " take",
                 calls.made(), method, calls.lost(), calls.slowest().toMillis(), calls.omitted());
         if (calls.lost() > 0) {
             var lost = calls.lost() + " calls by " + method + " were lost: " + calls.failures();
-            report.tell(lost);
-            broken.add(lost);
+            report.progress(lost);
+            violations.add(lost);
         }
     }
 
@@ -181,30 +182,30 @@ final class Soak {
         var end = System.nanoTime() + SETTLED_MAX.toNanos();
         var now = footprints();
         while (!isBackAt(before, now) && System.nanoTime() < end) {
-            report.tell("waits until the first node and this process hold no more than before");
-            Pause.of(BETWEEN_LOOKS);
+            report.progress("waits until the first node and this process hold no more than before");
+            Pause.of(POLL_INTERVAL);
             now = footprints();
         }
         var names = List.of("the first node", "this process");
         for (int i = 0; i < names.size(); i++) {
-            judge(names.get(i), before.get(i), now.get(i));
+            verify(names.get(i), before.get(i), now.get(i));
         }
     }
 
-    private void judge(String name, Footprint before, Footprint now) {
+    private void verify(String name, Footprint before, Footprint now) {
         report.line("%s held %s", name, before.text());
         report.line("%s holds %s", name, now.text());
         if (!now.isBackAt(before)) {
-            broken.add(
+            violations.add(
                     "%s holds %s, before it were %s; new threads: %s"
                             .formatted(name, now.text(), before.text(), now.newThreads(before)));
         }
     }
 
     /** Warnings and errors in the log of the first node, once for each kind, without numbers. */
-    private void tellWarnings() {
+    private void printWarnings() {
         nodes.node(0)
-                .printed()
+                .output()
                 .lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
                 .map(line -> line.replaceAll("\\b[0-9a-f]+(-[0-9a-f]+)+\\b|\\d+", "*"))
@@ -220,7 +221,8 @@ final class Soak {
     private List<Footprint> footprints() throws IOException {
         var port = nodes.node(0).port();
         try (var connection = new PlainConnection(port, SETTLED_MAX)) {
-            var text = connection.askForText(Ask.get(HeavyRoutes.FOOTPRINT).bytes(port));
+            var text =
+                    connection.exchangeForText(BenchRequest.get(HeavyRoutes.FOOTPRINT).bytes(port));
             return List.of(Footprint.parse(text), Footprint.now());
         }
     }

@@ -25,7 +25,7 @@ record SoakPlan(Duration time, int callsPerSecond, boolean isWithNodes, List<Sys
      */
     static SoakPlan of(List<String> arguments) {
         var all = new ArrayList<>(List.of(NODES));
-        SystemKind.LOCKABLE.forEach(kind -> all.add(kind.label()));
+        SystemKind.WITH_PASSWORD.forEach(kind -> all.add(kind.label()));
         var parts = Parts.selected(arguments, all);
         var numbers = new ArrayList<>(arguments);
         var only = numbers.indexOf("--only");
@@ -38,6 +38,8 @@ record SoakPlan(Duration time, int callsPerSecond, boolean isWithNodes, List<Sys
                 Duration.ofSeconds(Math.round(minutes * 60)),
                 calls,
                 parts.contains(NODES),
-                SystemKind.LOCKABLE.stream().filter(kind -> parts.contains(kind.label())).toList());
+                SystemKind.WITH_PASSWORD.stream()
+                        .filter(kind -> parts.contains(kind.label()))
+                        .toList());
     }
 }

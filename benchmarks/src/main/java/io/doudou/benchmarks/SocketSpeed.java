@@ -50,12 +50,12 @@ record SocketSpeed(SystemsPlan plan, Report report) {
         var speed = new SocketSpeed(plan, report);
         var loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
         try (var service = service()) {
-            var floor = floor(loops);
+            var baselinePort = startBaseline(loops);
             var netty = new ArrayList<Speed>();
             var doudou = new ArrayList<Speed>();
             // In turns, because a machine is not equally fast all the time.
             for (int round = 0; round < ROUNDS; round++) {
-                netty.add(speed.of("http://127.0.0.1:" + floor));
+                netty.add(speed.of("http://127.0.0.1:" + baselinePort));
                 doudou.add(speed.of(service.address()));
             }
             speed.report("netty", netty);
@@ -82,18 +82,19 @@ record SocketSpeed(SystemsPlan plan, Report report) {
                 .start();
     }
 
-    private static int floor(MultiThreadIoEventLoopGroup loops) throws InterruptedException {
+    private static int startBaseline(MultiThreadIoEventLoopGroup loops)
+            throws InterruptedException {
         var server =
                 new ServerBootstrap()
                         .group(loops)
                         .channel(NioServerSocketChannel.class)
-                        .childHandler(new Floor())
+                        .childHandler(new BaselineInitializer())
                         .bind("127.0.0.1", 0)
                         .sync();
         return ((InetSocketAddress) server.channel().localAddress()).getPort();
     }
 
-    private static final class Floor extends ChannelInitializer<SocketChannel> {
+    private static final class BaselineInitializer extends ChannelInitializer<SocketChannel> {
 
         @Override
         protected void initChannel(SocketChannel channel) {
@@ -115,12 +116,12 @@ record SocketSpeed(SystemsPlan plan, Report report) {
 
     private Speed of(String address) throws InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
-            var answers = new Answers();
+            var listener = new EchoListener();
             var uri = URI.create(address.replaceFirst("http", "ws") + "/echo");
-            var socket = client.newWebSocketBuilder().buildAsync(uri, answers).join();
-            singles(socket, answers); // warms up
-            var nanos = singles(socket, answers);
-            var perSecond = many(socket, answers);
+            var socket = client.newWebSocketBuilder().buildAsync(uri, listener).join();
+            singles(socket, listener); // warms up
+            var nanos = singles(socket, listener);
+            var perSecond = throughput(socket, listener);
             socket.abort();
             return Speed.of(perSecond, nanos);
         }
@@ -136,12 +137,12 @@ record SocketSpeed(SystemsPlan plan, Report report) {
     }
 
     /** The sorted round-trip times of messages that are sent one at a time. */
-    private long[] singles(WebSocket socket, Answers answers) throws InterruptedException {
+    private long[] singles(WebSocket socket, EchoListener listener) throws InterruptedException {
         var nanos = new long[plan.singles()];
         for (int i = 0; i < nanos.length; i++) {
             var begin = System.nanoTime();
             socket.sendText(MESSAGE, true).join();
-            answers.heard.acquire();
+            listener.received.acquire();
             nanos[i] = System.nanoTime() - begin;
         }
         Arrays.sort(nanos);
@@ -149,26 +150,26 @@ record SocketSpeed(SystemsPlan plan, Report report) {
     }
 
     /** Messages per second with up to {@link #WINDOW} in flight. */
-    private double many(WebSocket socket, Answers answers) throws InterruptedException {
+    private double throughput(WebSocket socket, EchoListener listener) throws InterruptedException {
         var begin = System.nanoTime();
         for (int i = 0; i < plan.messages(); i++) {
             if (i >= WINDOW) {
-                answers.heard.acquire();
+                listener.received.acquire();
             }
             socket.sendText(MESSAGE, true).join();
         }
-        answers.heard.acquire(WINDOW);
+        listener.received.acquire(WINDOW);
         return plan.messages() * 1e9 / (System.nanoTime() - begin);
     }
 
-    private static final class Answers implements WebSocket.Listener {
+    private static final class EchoListener implements WebSocket.Listener {
 
-        private final Semaphore heard = new Semaphore(0);
+        private final Semaphore received = new Semaphore(0);
 
         @Override
         public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
             if (last) {
-                heard.release();
+                received.release();
             }
             from.request(1);
             return null;

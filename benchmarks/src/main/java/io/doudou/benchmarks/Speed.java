@@ -20,15 +20,15 @@ record Speed(double perSecond, double micros, double p99Micros) {
     /** The median of each value. */
     static Speed median(List<Speed> rounds) {
         return new Speed(
-                Figures.median(rounds, Speed::perSecond),
-                Figures.median(rounds, Speed::micros),
-                Figures.median(rounds, Speed::p99Micros));
+                ServerResults.median(rounds, Speed::perSecond),
+                ServerResults.median(rounds, Speed::micros),
+                ServerResults.median(rounds, Speed::p99Micros));
     }
 
     /** Adds the three values to the report's results, with names that begin with the prefix. */
     void addTo(Report report, String prefix) {
-        report.key(prefix + ".persec", perSecond);
-        report.key(prefix + ".us", micros);
-        report.key(prefix + ".p99.us", p99Micros);
+        report.result(prefix + ".persec", perSecond);
+        report.result(prefix + ".us", micros);
+        report.result(prefix + ".p99.us", p99Micros);
     }
 }

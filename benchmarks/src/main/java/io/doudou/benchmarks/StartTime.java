@@ -41,10 +41,10 @@ record StartTime(Plan plan) {
                 times.add(server.startTime().toNanos() / 1e6);
             }
         }
-        return Figures.median(times);
+        return ServerResults.median(times);
     }
 
     private static ServerProcess start(List<String> jvm) {
-        return ServerProcess.start("users", jvm, Bench.SERVICE, Ask.getUser());
+        return ServerProcess.start("users", jvm, Bench.SERVICE, BenchRequest.getUser());
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Makes calls at a steady rate, regardless of earlier ones, and counts them. At most {@link
- * #UNDER_WAY_MAX} are in flight, so a machine that cannot keep up gets fewer, as it would from any
+ * #IN_FLIGHT_MAX} are in flight, so a machine that cannot keep up gets fewer, as it would from any
  * blocking caller; {@link #omitted} returns how many were skipped.
  */
 final class SteadyCalls implements AutoCloseable {
@@ -22,7 +22,7 @@ final class SteadyCalls implements AutoCloseable {
     private static final int FAILURES_SHOWN = 10;
 
     /** Fewer than the connections to a few nodes, so that no call waits long for one. */
-    private static final int UNDER_WAY_MAX = 200;
+    private static final int IN_FLIGHT_MAX = 200;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -31,7 +31,7 @@ final class SteadyCalls implements AutoCloseable {
     private final long everyNanos;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread pace;
-    private final Semaphore free = new Semaphore(UNDER_WAY_MAX);
+    private final Semaphore permits = new Semaphore(IN_FLIGHT_MAX);
     private final LongAdder omitted = new LongAdder();
     private final LongAdder made = new LongAdder();
     private final LongAdder failed = new LongAdder();
@@ -49,7 +49,7 @@ final class SteadyCalls implements AutoCloseable {
     private void run() {
         for (var next = System.nanoTime(); !stopped; next += everyNanos) {
             Pause.until(next);
-            if (free.tryAcquire()) {
+            if (permits.tryAcquire()) {
                 threads.execute(this::call);
             } else {
                 omitted.increment();
@@ -68,7 +68,7 @@ final class SteadyCalls implements AutoCloseable {
             failed.increment();
             keep(failure);
         } finally {
-            free.release();
+            permits.release();
         }
         made.increment();
         slowestNanos.accumulate(System.nanoTime() - begin);

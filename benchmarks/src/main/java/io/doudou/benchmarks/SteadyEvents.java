@@ -19,12 +19,12 @@ import java.util.function.BooleanSupplier;
  */
 final class SteadyEvents implements AutoCloseable {
 
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     /** The number in the events that {@link #begin} publishes until each receiver has had one. */
     private static final long FIRST = 0;
 
-    private static final Duration KNOWN_MAX = Duration.ofSeconds(20);
+    private static final Duration FIRST_EVENT_TIMEOUT = Duration.ofSeconds(20);
 
     private final Broker broker;
     private final String topic;
@@ -34,7 +34,7 @@ final class SteadyEvents implements AutoCloseable {
     private final Map<String, Set<Long>> awaited = new TreeMap<>();
 
     private final Map<String, AtomicLong> newest = new TreeMap<>();
-    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong lastNumber = new AtomicLong();
     private final LongAdder refused = new LongAdder();
     private final Thread thread;
     private volatile boolean isPaused = true;
@@ -62,14 +62,14 @@ final class SteadyEvents implements AutoCloseable {
      * what was published before it knew the receiver.
      */
     void begin() {
-        var end = System.nanoTime() + KNOWN_MAX.toNanos();
+        var end = System.nanoTime() + FIRST_EVENT_TIMEOUT.toNanos();
         do {
             if (System.nanoTime() - end > 0) {
                 throw new IllegalStateException("no event arrives: " + newest);
             }
             publish(FIRST);
-        } while (!isHeardAfter(FIRST - 1, pause));
-        isComplete(pause);
+        } while (!awaitEventAfter(FIRST - 1, pause));
+        awaitComplete(pause);
         awaited.values().forEach(Set::clear);
         resume();
     }
@@ -78,7 +78,7 @@ final class SteadyEvents implements AutoCloseable {
         while (!isStopped) {
             Pause.of(pause);
             if (!isPaused) {
-                publish(begun.incrementAndGet());
+                publish(lastNumber.incrementAndGet());
             }
         }
     }
@@ -111,7 +111,7 @@ final class SteadyEvents implements AutoCloseable {
 
     /** The number of the event that was published last, or is being published. */
     long last() {
-        return begun.get();
+        return lastNumber.get();
     }
 
     /**
@@ -119,22 +119,22 @@ final class SteadyEvents implements AutoCloseable {
      *
      * @return false on timeout
      */
-    boolean isHeardAfter(long number, Duration limit) {
-        return isSoon(() -> newest.values().stream().allMatch(each -> each.get() > number), limit);
+    boolean awaitEventAfter(long number, Duration timeout) {
+        return await(() -> newest.values().stream().allMatch(each -> each.get() > number), timeout);
     }
 
     /** Waits until no event is missing; returns false on timeout. */
-    boolean isComplete(Duration limit) {
-        return isSoon(() -> missing() == 0, limit);
+    boolean awaitComplete(Duration timeout) {
+        return await(() -> missing() == 0, timeout);
     }
 
-    private static boolean isSoon(BooleanSupplier wanted, Duration limit) {
-        var end = System.nanoTime() + limit.toNanos();
-        while (!wanted.getAsBoolean()) {
+    private static boolean await(BooleanSupplier condition, Duration timeout) {
+        var end = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
                 return false;
             }
-            Pause.of(LOOK);
+            Pause.of(POLL_INTERVAL);
         }
         return true;
     }

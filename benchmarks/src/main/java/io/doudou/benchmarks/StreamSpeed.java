@@ -27,14 +27,14 @@ record StreamSpeed(int count, Report report) {
     private static final int SINGLE = 1_000;
     private static final int PAUSE_MICROS = 1_000;
 
-    private static final Ask READY = Ask.get("/ticks?count=1&pauseMicros=0");
+    private static final BenchRequest READY = BenchRequest.get("/ticks?count=1&pauseMicros=0");
 
     void measure() throws IOException {
         try (var server = ServerProcess.start("feed", List.of(), Bench.SERVICE, READY)) {
             var address = server.address();
-            report.key("rpc.stream.persec", typed("lines", "http://" + address));
-            report.key("rpc.stream.mucp.persec", typed("go-micro's form", "mucp://" + address));
-            report.key("rpc.stream.events.persec", events(server.port()));
+            report.result("rpc.stream.persec", typed("lines", "http://" + address));
+            report.result("rpc.stream.mucp.persec", typed("go-micro's form", "mucp://" + address));
+            report.result("rpc.stream.events.persec", events(server.port()));
         }
     }
 
@@ -44,13 +44,14 @@ record StreamSpeed(int count, Report report) {
             var feed = FeedClient.of(application.client("feed"));
             var perSecond = new ArrayList<Double>();
             for (int turn = 0; turn < TURNS; turn++) {
-                report.tell("stream in " + form + ": turn " + (turn + 1) + " of " + TURNS);
+                report.progress("stream in " + form + ": turn " + (turn + 1) + " of " + TURNS);
                 perSecond.add(perSecond(feed));
             }
-            var median = Figures.median(perSecond.subList(1, TURNS));
-            var lone = loneMicros(feed);
+            var median = ServerResults.median(perSecond.subList(1, TURNS));
+            var latency = latencyMicros(feed);
             report.line(
-                    "stream in %-18s %8.0f values/s, p50 of one alone %.0f us", form, median, lone);
+                    "stream in %-18s %8.0f values/s, p50 of one alone %.0f us",
+                    form, median, latency);
             return median;
         }
     }
@@ -68,7 +69,7 @@ record StreamSpeed(int count, Report report) {
     }
 
     /** The median time from putting a value into the stream until it is read. */
-    private static double loneMicros(Feed feed) {
+    private static double latencyMicros(Feed feed) {
         var nanos = new long[SINGLE];
         try (var ticks = feed.getTicks(SINGLE, PAUSE_MICROS)) {
             for (var tick : ticks) {
@@ -82,17 +83,17 @@ record StreamSpeed(int count, Report report) {
     private double events(int port) throws IOException {
         var perSecond = new ArrayList<Double>();
         for (int turn = 0; turn < TURNS; turn++) {
-            report.tell("stream of events: turn " + (turn + 1) + " of " + TURNS);
+            report.progress("stream of events: turn " + (turn + 1) + " of " + TURNS);
             perSecond.add(eventsPerSecond(port));
         }
-        var median = Figures.median(perSecond.subList(1, TURNS));
+        var median = ServerResults.median(perSecond.subList(1, TURNS));
         report.line("stream in %-18s %8.0f values/s", "events", median);
         return median;
     }
 
     private double eventsPerSecond(int port) throws IOException {
-        var place = "http://127.0.0.1:%d/ticks?count=%d&pauseMicros=0".formatted(port, count);
-        var connection = (HttpURLConnection) URI.create(place).toURL().openConnection();
+        var url = "http://127.0.0.1:%d/ticks?count=%d&pauseMicros=0".formatted(port, count);
+        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
         connection.setRequestProperty("Accept", "text/event-stream");
         var begin = System.nanoTime();
         long next = 0;

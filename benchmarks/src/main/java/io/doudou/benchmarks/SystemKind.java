@@ -11,12 +11,12 @@ import java.util.Map;
 enum SystemKind {
     REDIS("redis-server", "Ready to accept connections") {
         @Override
-        List<String> plain(String port, Path folder) {
+        List<String> baseArguments(String port, Path folder) {
             return List.of("--bind", "127.0.0.1", "--port", port, "--save", "");
         }
 
         @Override
-        List<String> locked(String password) {
+        List<String> passwordArguments(String password) {
             return List.of(
                     "--requirepass", password, "--appendonly", "yes", "--appendfsync", "always");
         }
@@ -30,12 +30,12 @@ enum SystemKind {
     /** With JetStream, which keeps messages in files. */
     NATS("nats-server", "Server is ready") {
         @Override
-        List<String> plain(String port, Path folder) {
+        List<String> baseArguments(String port, Path folder) {
             return List.of("-a", "127.0.0.1", "-p", port, "-js", "-sd", folder.toString());
         }
 
         @Override
-        List<String> locked(String password) {
+        List<String> passwordArguments(String password) {
             return List.of("--auth", password);
         }
 
@@ -48,7 +48,7 @@ enum SystemKind {
     /** One agent that is the only server of its datacenter. */
     CONSUL("consul", "Synced node info") {
         @Override
-        List<String> plain(String port, Path folder) throws IOException {
+        List<String> baseArguments(String port, Path folder) throws IOException {
             return List.of(
                     "agent",
                     "-server",
@@ -68,7 +68,7 @@ enum SystemKind {
         }
 
         @Override
-        List<String> locked(String password) {
+        List<String> passwordArguments(String password) {
             return List.of(
                     "-hcl=acl { enabled = true default_policy = \"deny\" tokens { master = \"%s\" agent = \"%s\" } }"
                             .formatted(password, password));
@@ -83,7 +83,7 @@ enum SystemKind {
     /** The only member of its cluster. */
     ETCD("etcd", "ready to serve client requests") {
         @Override
-        List<String> plain(String port, Path folder) throws IOException {
+        List<String> baseArguments(String port, Path folder) throws IOException {
             var url = "http://127.0.0.1:" + port;
             var peers = "http://127.0.0.1:" + ServerProcess.freePort();
             return List.of(
@@ -98,8 +98,8 @@ enum SystemKind {
 
     ZOOKEEPER(ServerProcess.JAVA, ZooKeeperHost.READY) {
         @Override
-        List<String> plain(String port, Path folder) {
-            var command = ServerProcess.part(SMALL, "zookeeper", port, folder.toString());
+        List<String> baseArguments(String port, Path folder) {
+            var command = ServerProcess.mainCommand(SMALL, "zookeeper", port, folder.toString());
             return command.subList(1, command.size());
         }
     },
@@ -107,7 +107,7 @@ enum SystemKind {
     /** With the settings of Spring Cloud, but alone; {@code dev/bench} builds it. */
     EUREKA(ServerProcess.JAVA, "Eureka serves") {
         @Override
-        List<String> plain(String port, Path folder) {
+        List<String> baseArguments(String port, Path folder) {
             return List.of(
                     SMALL.getFirst(),
                     "-jar",
@@ -123,7 +123,7 @@ enum SystemKind {
 
     MQTT("mosquitto", "running") {
         @Override
-        List<String> plain(String port, Path folder) {
+        List<String> baseArguments(String port, Path folder) {
             return List.of("-p", port);
         }
     },
@@ -136,7 +136,7 @@ enum SystemKind {
         }
 
         @Override
-        List<String> plain(String port, Path folder) throws IOException {
+        List<String> baseArguments(String port, Path folder) throws IOException {
             var node = "" + ServerProcess.freePort();
             return List.of(folder.toString(), port, node, "" + ServerProcess.freePort());
         }
@@ -149,7 +149,7 @@ enum SystemKind {
         }
 
         @Override
-        List<String> plain(String port, Path folder) throws IOException {
+        List<String> baseArguments(String port, Path folder) throws IOException {
             return List.of(folder.toString(), port, "" + ServerProcess.freePort());
         }
     },
@@ -157,13 +157,13 @@ enum SystemKind {
     /** Google's in-memory server. */
     PUBSUB("pubsub-server", "127.0.0.1") {
         @Override
-        List<String> plain(String port, Path folder) {
+        List<String> baseArguments(String port, Path folder) {
             return List.of(address(port));
         }
     };
 
     /** The kinds that can be started with a password. */
-    static final List<SystemKind> LOCKABLE = List.of(REDIS, NATS, CONSUL);
+    static final List<SystemKind> WITH_PASSWORD = List.of(REDIS, NATS, CONSUL);
 
     private static final List<String> SMALL = List.of("-Xmx256m");
 
@@ -200,10 +200,10 @@ enum SystemKind {
     }
 
     /** The arguments of a server that persists as little as possible. */
-    abstract List<String> plain(String port, Path folder) throws IOException;
+    abstract List<String> baseArguments(String port, Path folder) throws IOException;
 
     /** Extra arguments for a server that requires a password and persists acknowledged writes. */
-    List<String> locked(String password) {
+    List<String> passwordArguments(String password) {
         throw new UnsupportedOperationException(this + " takes no password as an argument");
     }
 
@@ -219,9 +219,9 @@ enum SystemKind {
 
     /** All arguments; without a password when that is empty. */
     List<String> arguments(String port, Path folder, String password) throws IOException {
-        var arguments = new ArrayList<>(plain(port, folder));
+        var arguments = new ArrayList<>(baseArguments(port, folder));
         if (!password.isEmpty()) {
-            arguments.addAll(locked(password));
+            arguments.addAll(passwordArguments(password));
         }
         return arguments;
     }

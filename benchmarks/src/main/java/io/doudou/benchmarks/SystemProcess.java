@@ -45,7 +45,7 @@ final class SystemProcess implements AutoCloseable {
     static Optional<SystemProcess> start(SystemKind kind, String password, Report report) {
         var program = program(kind.program());
         if (program.isEmpty()) {
-            report.tell(kind.label() + " is left out; dev/tools installs it");
+            report.progress(kind.label() + " is left out; dev/tools installs it");
             return Optional.empty();
         }
         try {
@@ -79,7 +79,7 @@ final class SystemProcess implements AutoCloseable {
     }
 
     /** Deletes the data of the stopped server. */
-    void forget(String password) {
+    void deleteData(String password) {
         Programs.delete(data(password));
     }
 
@@ -102,12 +102,12 @@ final class SystemProcess implements AutoCloseable {
      * one of the few carrier threads.
      */
     private static void awaitLine(Process process, String wanted) throws IOException {
-        var said = process.inputReader();
+        var output = process.inputReader();
         var all = new StringBuilder();
-        for (var line = said.readLine(); line != null; line = said.readLine()) {
+        for (var line = output.readLine(); line != null; line = output.readLine()) {
             all.append(line).append('\n');
             if (line.contains(wanted)) {
-                Thread.ofPlatform().daemon().start(() -> skip(said));
+                Thread.ofPlatform().daemon().start(() -> skip(output));
                 return;
             }
         }

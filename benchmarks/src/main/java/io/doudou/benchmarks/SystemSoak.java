@@ -23,35 +23,35 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * <p>It checks that no call is lost, unless the system itself transports calls and is down; every
  * event arrives unless its publication failed; each subscription receives events again within
- * {@link #HEARD_MAX} after the server is back; and a killed node is no longer chosen after {@link
- * #KILLED_MAX}.
+ * {@link #RECOVERY_MAX} after the server is back; and a killed node is no longer chosen after
+ * {@link #KILLED_MAX}.
  */
 final class SystemSoak implements AutoCloseable {
 
-    private static final Duration HEARD_MAX = Duration.ofSeconds(5);
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration KILLED_MAX = Duration.ofSeconds(10);
 
     /** Messages lost with a broken connection are redelivered after ten seconds. */
-    private static final Duration ARRIVED_MAX = Duration.ofSeconds(30);
+    private static final Duration DELIVERY_MAX = Duration.ofSeconds(30);
 
-    private static final Duration AWAY = Duration.ofSeconds(1);
+    private static final Duration DOWNTIME = Duration.ofSeconds(1);
     private static final Duration REFUSED = Duration.ofSeconds(4);
-    private static final Duration BETWEEN_TROUBLES = Duration.ofSeconds(3);
+    private static final Duration BETWEEN_FAILURES = Duration.ofSeconds(3);
 
     /** A failure that would outlast the soak is skipped. */
-    private static final Duration TROUBLE_MAX = Duration.ofSeconds(15);
+    private static final Duration FAILURE_MAX = Duration.ofSeconds(15);
 
     private static final int CALLS_PER_SECOND = 20;
     private static final int EVENTS_PER_SECOND = 20;
 
-    private static final String RIGHT = "right";
-    private static final String OTHER = "other";
+    private static final String PASSWORD = "right";
+    private static final String OTHER_PASSWORD = "other";
     private static final String TOPIC = "soak";
     private static final String ALONE = "alone";
     private static final String QUEUE = "queue";
 
     /** A failure that is injected into a system. */
-    private enum Trouble {
+    private enum InjectedFailure {
         RESTART("was restarted"),
         LOGIN("refused the login for a while"),
         DATA("lost its data"),
@@ -59,33 +59,33 @@ final class SystemSoak implements AutoCloseable {
 
         private final String text;
 
-        Trouble(String text) {
+        InjectedFailure(String text) {
             this.text = text;
         }
     }
 
     private final String name;
     private final SystemProcess server;
-    private final Systems.Meeting meeting;
+    private final Systems.SystemBackend backend;
     private final Application node;
     private final Application caller;
     private final SteadyEvents events;
     private final SteadyCalls calls;
     private final Report report;
-    private final List<String> broken = new ArrayList<>();
-    private final LongAdder callsWhileAway = new LongAdder();
+    private final List<String> violations = new ArrayList<>();
+    private final LongAdder callsWhileDown = new LongAdder();
     private int turn;
 
     // While true, calls that the system itself transports may fail.
-    private volatile boolean isAway;
-    private volatile long backNanos = System.nanoTime();
+    private volatile boolean isDown;
+    private volatile long restartNanos = System.nanoTime();
 
     private SystemSoak(SystemKind kind, SystemProcess server, int turn, Report report) {
         this.name = kind.label();
         this.server = server;
         this.report = report;
         this.turn = turn;
-        this.meeting = new Systems.Meeting(name, environment(kind, server));
+        this.backend = new Systems.SystemBackend(name, environment(kind, server));
         this.node = application(0);
         this.caller = application(1);
         this.events =
@@ -107,12 +107,12 @@ final class SystemSoak implements AutoCloseable {
      * @param turn the first failure to inject, so that different systems fail differently
      */
     static Optional<SystemSoak> start(SystemKind kind, int turn, Report report) {
-        return SystemProcess.start(kind, RIGHT, report)
+        return SystemProcess.start(kind, PASSWORD, report)
                 .map(server -> new SystemSoak(kind, server, turn, report));
     }
 
     private static Map<String, String> environment(SystemKind kind, SystemProcess server) {
-        var environment = new HashMap<>(kind.login(RIGHT));
+        var environment = new HashMap<>(kind.login(PASSWORD));
         environment.put("GDD_REGISTRY_ADDRESS", server.address());
         environment.put("GDD_BROKER_ADDRESS", server.address());
         switch (kind) {
@@ -128,7 +128,7 @@ final class SystemSoak implements AutoCloseable {
     }
 
     private Application application(int number) {
-        var environment = meeting.environment(number);
+        var environment = backend.environment(number);
         environment.put("GDD_PORT", "0");
         return Application.with(Settings.load(new String[0], environment, Path.of("")));
     }
@@ -138,108 +138,108 @@ final class SystemSoak implements AutoCloseable {
         try {
             users.getUser(1);
         } catch (ServiceException failure) {
-            var isCarrying = meeting.environment().containsKey("GDD_TRANSPORT");
-            if (!isCarrying || !(isAway || began - backNanos < HEARD_MAX.toNanos())) {
+            var isTransport = backend.environment().containsKey("GDD_TRANSPORT");
+            if (!isTransport || !(isDown || began - restartNanos < RECOVERY_MAX.toNanos())) {
                 throw failure;
             }
-            callsWhileAway.increment();
+            callsWhileDown.increment();
         }
     }
 
     /** Injects one failure after another until the time is over; called by one thread. */
     void run(Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        while (end - System.nanoTime() > TROUBLE_MAX.toNanos()) {
-            var troubles = Trouble.values();
+        while (end - System.nanoTime() > FAILURE_MAX.toNanos()) {
+            var failures = InjectedFailure.values();
             try {
-                trouble(troubles[turn++ % troubles.length]);
+                inject(failures[turn++ % failures.length]);
             } catch (Exception failure) {
-                broken.add(name + ": " + failure);
+                violations.add(name + ": " + failure);
                 return;
             }
-            Pause.of(BETWEEN_TROUBLES);
+            Pause.of(BETWEEN_FAILURES);
         }
     }
 
-    private void trouble(Trouble trouble) throws Exception {
-        switch (trouble) {
+    private void inject(InjectedFailure injected) throws Exception {
+        switch (injected) {
             case RESTART -> {
-                away();
-                Pause.of(AWAY);
+                killServer();
+                Pause.of(DOWNTIME);
             }
             case LOGIN -> {
-                away();
-                server.restart(OTHER);
+                killServer();
+                server.restart(OTHER_PASSWORD);
                 Pause.of(REFUSED);
                 server.kill();
             }
             case DATA -> {
                 // Events that wait for a receiver are lost with the data of the server.
                 events.pause();
-                require(events.isComplete(ARRIVED_MAX), "events are missing before a restart");
-                away();
-                server.forget(RIGHT);
+                require(events.awaitComplete(DELIVERY_MAX), "events are missing before a restart");
+                killServer();
+                server.deleteData(PASSWORD);
                 events.resume();
-                Pause.of(AWAY);
+                Pause.of(DOWNTIME);
             }
             case NODE -> {
                 killNode();
                 return;
             }
         }
-        back(trouble);
+        restartServer(injected);
     }
 
-    private void away() {
-        isAway = true;
+    private void killServer() {
+        isDown = true;
         server.kill();
     }
 
-    private void back(Trouble trouble) throws IOException {
-        server.restart(RIGHT);
-        backNanos = System.nanoTime();
-        isAway = false;
-        var isHeard = events.isHeardAfter(events.last(), HEARD_MAX);
-        var millis = (System.nanoTime() - backNanos) / 1_000_000;
-        report.tell(
+    private void restartServer(InjectedFailure injected) throws IOException {
+        server.restart(PASSWORD);
+        restartNanos = System.nanoTime();
+        isDown = false;
+        var hasRecovered = events.awaitEventAfter(events.last(), RECOVERY_MAX);
+        var millis = (System.nanoTime() - restartNanos) / 1_000_000;
+        report.progress(
                 "%s %s; subscriptions worked again after %d ms"
-                        .formatted(name, trouble.text, millis));
+                        .formatted(name, injected.text, millis));
         require(
-                isHeard,
+                hasRecovered,
                 "a subscription had no events for %s after the server %s"
-                        .formatted(HEARD_MAX, trouble.text));
+                        .formatted(RECOVERY_MAX, injected.text));
     }
 
     private void killNode() throws Exception {
-        var seconds = KilledNodes.seconds(meeting, "killedsvc");
-        report.tell("%s: a killed node was chosen for %.1f s".formatted(name, seconds));
+        var seconds = KilledNodes.seconds(backend, "killedsvc");
+        report.progress("%s: a killed node was chosen for %.1f s".formatted(name, seconds));
         require(
                 seconds <= KILLED_MAX.toSeconds(),
                 "a killed node was chosen for " + seconds + " s");
     }
 
-    private void require(boolean isKept, String promise) {
-        if (!isKept) {
-            broken.add(name + ": " + promise);
+    private void require(boolean condition, String violation) {
+        if (!condition) {
+            violations.add(name + ": " + violation);
         }
     }
 
     /** Stops calls and events, and returns the failed checks. The programs keep running. */
-    List<String> judge() {
+    List<String> verify() {
         calls.stop();
         events.close();
         require(
-                events.isComplete(ARRIVED_MAX),
+                events.awaitComplete(DELIVERY_MAX),
                 events.missing() + " events were lost: " + events.missingText());
         var lost = calls.lost();
         require(lost == 0, lost + " calls were lost: " + calls.failures());
         report.line(
                 "%8d calls found by %s, %d lost, %d refused while it was away",
-                calls.made(), name, lost, callsWhileAway.sum());
+                calls.made(), name, lost, callsWhileDown.sum());
         report.line(
                 "%8d events found by %s, %d lost, %d reported as not published",
                 events.last(), name, events.missing(), events.refused());
-        return broken;
+        return violations;
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.ServiceLoader;
  * The registries and brokers available on this machine, each with its server if it needs one. Those
  * that are not installed are skipped, and the report says so.
  */
-record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements AutoCloseable {
+record Systems(List<SystemBackend> backends, List<SystemProcess> servers) implements AutoCloseable {
 
     /**
      * The system through which programs find each other: a registry or a broker.
@@ -25,7 +25,7 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
      * @param name the name of its plugin
      * @param environment the settings with which programs find it
      */
-    record Meeting(String name, Map<String, String> environment) {
+    record SystemBackend(String name, Map<String, String> environment) {
 
         /** Opens the registry for the program with this number. */
         Registry open(int number) {
@@ -77,24 +77,24 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
     /** Gossip, and a server of each of these kinds. */
     static Systems start(Report report, List<SystemKind> kinds) throws IOException {
         var systems = new Systems(new ArrayList<>(), new ArrayList<>());
-        systems.meetings.add(gossip());
+        systems.backends.add(gossip());
         for (var kind : kinds) {
             SystemProcess.start(kind, "", report).ifPresent(server -> systems.add(kind, server));
         }
         return systems;
     }
 
-    private static Meeting gossip() throws IOException {
+    private static SystemBackend gossip() throws IOException {
         var port = "" + ServerProcess.freePort();
         var environment = new HashMap<>(NodeCluster.ON_LOOPBACK);
         environment.put("GDD_MEM_PORT", port);
         environment.put("GDD_MEM_SEED", "127.0.0.1:" + port);
-        return new Meeting(GOSSIP, environment);
+        return new SystemBackend(GOSSIP, environment);
     }
 
-    /** For use in a {@link LonelyNetwork}, because multicast reaches every program. */
+    /** For use in a {@link IsolatedNetwork}, because multicast reaches every program. */
     static Systems multicast() {
-        return new Systems(List.of(new Meeting("mdns", LonelyNetwork.SETTINGS)), List.of());
+        return new Systems(List.of(new SystemBackend("mdns", IsolatedNetwork.SETTINGS)), List.of());
     }
 
     private void add(SystemKind kind, SystemProcess server) {
@@ -107,7 +107,7 @@ record Systems(List<Meeting> meetings, List<SystemProcess> servers) implements A
             environment.put("PUBSUB_EMULATOR_HOST", server.address());
             environment.put("GDD_PUBSUB_PROJECT", "bench");
         }
-        meetings.add(new Meeting(kind.label(), environment));
+        backends.add(new SystemBackend(kind.label(), environment));
     }
 
     @Override

@@ -40,13 +40,13 @@ final class SystemsBench {
         var plan = SystemsPlan.of(arguments);
         var report = new Report();
         for (var part : chosen(plan)) {
-            report.tell(part.name());
+            report.progress(part.name());
             part.measurement().run(plan, report);
         }
         report.end(arguments);
     }
 
-    /** Runs one part for multicast DNS; this process is in a {@link LonelyNetwork}. */
+    /** Runs one part for multicast DNS; this process is in a {@link IsolatedNetwork}. */
     static void runMulticast(List<String> arguments) throws InterruptedException {
         Logger.getLogger("").setLevel(Level.WARNING);
         var report = new Report();

@@ -26,7 +26,7 @@ record SystemsPlan(
         Duration calls) {
 
     /** A wait that takes longer fails. */
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     static SystemsPlan of(List<String> arguments) {
         var at = arguments.indexOf("--only") + 1;
@@ -66,7 +66,7 @@ record SystemsPlan(
     }
 
     /** The arguments that make this jar run one part in its own network namespace. */
-    List<String> lonely(String question) {
-        return List.of("lonely-systems", question, argument);
+    List<String> isolatedArguments(String part) {
+        return List.of("lonely-systems", part, argument);
     }
 }

@@ -10,7 +10,7 @@ final class SystemsSoak implements AutoCloseable {
     private final List<SystemSoak> systems = new ArrayList<>();
     private final List<Thread> running = new ArrayList<>();
 
-    /** Starts on all installed systems; calls and events continue until {@link #judge}. */
+    /** Starts on all installed systems; calls and events continue until {@link #verify}. */
     static SystemsSoak start(List<SystemKind> kinds, Report report) {
         var all = new SystemsSoak();
         try {
@@ -32,9 +32,9 @@ final class SystemsSoak implements AutoCloseable {
     }
 
     /** Waits for the end of the last failure, and returns the failed checks. */
-    List<String> judge() {
+    List<String> verify() {
         running.forEach(Pause::untilEnded);
-        return systems.stream().flatMap(each -> each.judge().stream()).toList();
+        return systems.stream().flatMap(each -> each.verify().stream()).toList();
     }
 
     @Override

@@ -20,14 +20,14 @@ record TopicSpeed(RpcPlan plan, Report report) {
     private static final int SINGLE = 2_000;
 
     void measure() throws InterruptedException {
-        var settings = Settings.load(OVER_HTTP, LonelyNetwork.SETTINGS, Path.of(""));
-        report.tell("publishes " + plan.posts() + " messages over HTTP");
+        var settings = Settings.load(OVER_HTTP, IsolatedNetwork.SETTINGS, Path.of(""));
+        report.progress("publishes " + plan.posts() + " messages over HTTP");
         try (var subscriber = Application.with(settings).start();
                 var publisher = Application.with(settings).start();
                 var broker = BrokerSpeed.of(publisher.broker(), subscriber.broker())) {
             broker.measure(plan.posts(), SINGLE, PUBLISHERS);
             var speed = broker.measure(plan.posts(), SINGLE, PUBLISHERS);
-            report.tell("publishes as many by go-micro");
+            report.progress("publishes as many by go-micro");
             var numbers = MicroProgram.numbers("topics", "--messages", "" + plan.posts());
             report.line(
                     "%-28s %.0f messages/s, p50 %.0f us",
@@ -35,10 +35,10 @@ record TopicSpeed(RpcPlan plan, Report report) {
             report.line(
                     "%-28s %.0f messages/s, p50 %.0f us, %.0f lost",
                     "broker over HTTP, go-micro", numbers[0], numbers[1], numbers[2]);
-            report.key("rpc.broker.http.persec", speed.perSecond());
-            report.key("rpc.broker.http.us", speed.micros());
-            report.key("rpc.broker.http.persec.gomicro", numbers[0]);
-            report.key("rpc.broker.http.us.gomicro", numbers[1]);
+            report.result("rpc.broker.http.persec", speed.perSecond());
+            report.result("rpc.broker.http.us", speed.micros());
+            report.result("rpc.broker.http.persec.gomicro", numbers[0]);
+            report.result("rpc.broker.http.us.gomicro", numbers[1]);
         }
     }
 }

@@ -31,12 +31,12 @@ class FootprintTest {
     }
 
     @Test
-    void threadsBelowVirtualThreadsAreTheJdksOwnMatter() {
+    void carrierThreadsAreNotCounted() {
         assertThat(Footprint.counted(Map.of("main", 2L, Footprint.CARRIER, 30L))).isEqualTo(2);
     }
 
     @Test
-    void theNamesOfNewThreadsAreTold() {
+    void newThreadsAreListedByName() {
         var names = Map.of("loop-*", 2L, "main", 2L, "timer", 3L);
         var now = new Footprint(20_000, 2_000, 44, names);
         assertThat(now.newThreads(BEFORE)).isEqualTo("1 x main, 3 x timer");

@@ -35,6 +35,6 @@ public class WritePage {
 
     @Benchmark
     public byte[] jacksonByHand() {
-        return FloorJson.bytes(page);
+        return BaselineJson.bytes(page);
     }
 }

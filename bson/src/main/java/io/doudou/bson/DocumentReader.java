@@ -47,24 +47,24 @@ final class DocumentReader {
     /** The JSON of a message; an empty one stands for an object without members. */
     static byte[] json(MessageShape shape, byte[] message) {
         var bytes = ByteBuffer.wrap(message.length == 0 ? EMPTY : message);
-        var isWhole =
+        var isOneDocument =
                 bytes.capacity() >= EMPTY.length
                         && bytes.order(ByteOrder.LITTLE_ENDIAN).getInt(0) == bytes.capacity();
-        if (!isWhole) {
-            throw broken("is not one document");
+        if (!isOneDocument) {
+            throw malformed("is not one document");
         }
         try (var in = new BsonBinaryReader(bytes)) {
             return JsonWriter.write(
-                    (out, each) -> new DocumentReader(in, out, message.length).whole(each), shape);
+                    (out, each) -> new DocumentReader(in, out, message.length).root(each), shape);
         } catch (BSONException
                 | IllegalArgumentException
                 | IllegalStateException
                 | IndexOutOfBoundsException wrong) {
-            throw broken("cannot be read: " + wrong.getMessage());
+            throw malformed("cannot be read: " + wrong.getMessage());
         }
     }
 
-    private void whole(MessageShape shape) {
+    private void root(MessageShape shape) {
         if (Bson.isDocument(shape)) {
             message(shape);
             return;
@@ -87,7 +87,7 @@ final class DocumentReader {
             }
             case ONEOF -> document(null, shape.discriminator(), chosen(shape));
             case VALUE -> field(shape.fields().getFirst());
-            case TIMESTAMP, DURATION -> other(FieldKind.TEXT);
+            case TIMESTAMP, DURATION -> anyValue(FieldKind.TEXT);
         }
     }
 
@@ -99,7 +99,7 @@ final class DocumentReader {
     private void document(
             @Nullable MessageShape shape, String discriminator, @Nullable FieldShape value) {
         if (type() != BsonType.DOCUMENT) {
-            other(FieldKind.TEXT);
+            anyValue(FieldKind.TEXT);
             return;
         }
         nest();
@@ -116,7 +116,7 @@ final class DocumentReader {
                 field(field);
             } else if (!discriminator.isEmpty() && name.equals(discriminator)) {
                 out.name(name);
-                other(FieldKind.TEXT);
+                anyValue(FieldKind.TEXT);
             } else {
                 in.skipValue();
             }
@@ -143,8 +143,8 @@ final class DocumentReader {
         FieldShape chosen = null;
         in.readStartDocument();
         while (chosen == null && in.readBsonType() != BsonType.END_OF_DOCUMENT) {
-            var isIt = in.readName().equals(shape.discriminator());
-            if (isIt && in.getCurrentBsonType() == BsonType.STRING) {
+            var isDiscriminator = in.readName().equals(shape.discriminator());
+            if (isDiscriminator && in.getCurrentBsonType() == BsonType.STRING) {
                 chosen = shape.field(in.readString());
             } else {
                 in.skipValue();
@@ -170,7 +170,7 @@ final class DocumentReader {
 
     private void many(FieldShape field) {
         if (type() != BsonType.ARRAY) {
-            other(field.kind());
+            anyValue(field.kind());
             return;
         }
         nest();
@@ -186,7 +186,7 @@ final class DocumentReader {
 
     private void map(FieldShape field) {
         if (type() != BsonType.DOCUMENT) {
-            other(field.kind());
+            anyValue(field.kind());
             return;
         }
         nest();
@@ -207,10 +207,10 @@ final class DocumentReader {
         } else if (field.kind() == FieldKind.ENUM && type() == BsonType.INT32) {
             constant(field, in.readInt32());
         } else {
-            other(field.kind());
+            anyValue(field.kind());
         }
         if (out.length() > jsonBytesMax) {
-            throw broken("expands to more than " + jsonBytesMax + " bytes of JSON");
+            throw malformed("expands to more than " + jsonBytesMax + " bytes of JSON");
         }
     }
 
@@ -225,7 +225,7 @@ final class DocumentReader {
     }
 
     /** Converts a value by its own type; lists and objects, which are wrong here, become empty. */
-    private void other(FieldKind kind) {
+    private void anyValue(FieldKind kind) {
         switch (type()) {
             case NULL -> {
                 in.readNull();
@@ -242,7 +242,7 @@ final class DocumentReader {
             case BINARY -> {
                 // The library allocates the declared size before checking that the bytes exist.
                 if (in.peekBinarySize() > messageBytes) {
-                    throw broken("is cut off");
+                    throw malformed("is cut off");
                 }
                 bytes(kind, in.readBinaryData().getData());
             }
@@ -256,13 +256,13 @@ final class DocumentReader {
                 out.beginList();
                 out.endList();
             }
-            default -> throw broken("has a value of type " + type());
+            default -> throw malformed("has a value of type " + type());
         }
     }
 
     private void number(FieldKind kind, double value) {
         if (!Double.isFinite(value)) {
-            throw broken("has " + value + " where a number must be");
+            throw malformed("has " + value + " where a number must be");
         }
         if (kind == FieldKind.FLOAT) {
             out.value((float) value);
@@ -287,7 +287,7 @@ final class DocumentReader {
                     var decoder = StandardCharsets.UTF_8.newDecoder();
                     text(kind, decoder.decode(ByteBuffer.wrap(bytes)).toString());
                 } catch (CharacterCodingException noText) {
-                    throw broken("has a text that is not UTF-8");
+                    throw malformed("has a text that is not UTF-8");
                 }
             }
             default -> out.value(Base64.getEncoder().encodeToString(bytes));
@@ -296,11 +296,11 @@ final class DocumentReader {
 
     private void nest() {
         if (++depth > JsonReader.DEPTH_MAX) {
-            throw broken("is nested deeper than " + JsonReader.DEPTH_MAX);
+            throw malformed("is nested deeper than " + JsonReader.DEPTH_MAX);
         }
     }
 
-    private static Malformed broken(String what) {
+    private static Malformed malformed(String what) {
         return new Malformed("the BSON message " + what);
     }
 }

@@ -147,7 +147,7 @@ final class DocumentWriter {
         switch (field.kind()) {
             case BOOL -> {
                 if (!in.currentToken().isBoolean()) {
-                    throw wrong("true or false");
+                    throw unexpected("true or false");
                 }
                 out.writeBoolean(in.getBooleanValue());
             }
@@ -207,25 +207,25 @@ final class DocumentWriter {
 
     private void expectNumber() {
         if (!in.currentToken().isNumeric()) {
-            throw wrong("a number");
+            throw unexpected("a number");
         }
     }
 
     private void expectName(String name) throws IOException {
         if (!name.equals(in.nextFieldName())) {
-            throw wrong("the member " + name);
+            throw unexpected("the member " + name);
         }
         in.nextToken();
     }
 
-    private void expect(JsonToken wanted) {
-        if (in.currentToken() != wanted) {
-            throw wrong(wanted.toString());
+    private void expect(JsonToken expected) {
+        if (in.currentToken() != expected) {
+            throw unexpected(expected.toString());
         }
     }
 
-    private IllegalArgumentException wrong(String wanted) {
+    private IllegalArgumentException unexpected(String expected) {
         return new IllegalArgumentException(
-                "the JSON has " + in.currentToken() + " where " + wanted + " must be");
+                "the JSON has " + in.currentToken() + " where " + expected + " must be");
     }
 }

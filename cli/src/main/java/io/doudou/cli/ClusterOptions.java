@@ -61,7 +61,7 @@ final class ClusterOptions {
 
     /** A client for the cluster that these options describe. */
     ClusterClient client(CommandContext context) {
-        var seeds = Seed.list(chosen(seed, "GDD_MEM_SEED", context));
+        var seeds = Seed.list(optionOrEnvironment(seed, "GDD_MEM_SEED", context));
         return client(
                 context,
                 seeds.isEmpty()
@@ -73,8 +73,8 @@ final class ClusterOptions {
     ClusterClient client(CommandContext context, Seed... seeds) {
         var envelope =
                 Envelope.plain()
-                        .withLabel(chosen(label, "GDD_MEM_LABEL", context))
-                        .withKeyRing(ring(chosen(key, "GDD_MEM_KEY", context)));
+                        .withLabel(optionOrEnvironment(label, "GDD_MEM_LABEL", context))
+                        .withKeyRing(ring(optionOrEnvironment(key, "GDD_MEM_KEY", context)));
         return new ClusterClient(
                 List.of(seeds),
                 envelope,
@@ -83,31 +83,32 @@ final class ClusterOptions {
                 context.ticker());
     }
 
-    private static String chosen(Optional<String> typed, String variable, CommandContext context) {
-        return typed.orElseGet(() -> context.environment().getOrDefault(variable, ""));
+    private static String optionOrEnvironment(
+            Optional<String> option, String variable, CommandContext context) {
+        return option.orElseGet(() -> context.environment().getOrDefault(variable, ""));
     }
 
     private Duration timeout() {
         if (!(timeoutSeconds >= 0.001 && timeoutSeconds <= 3600)) {
-            throw Failure.misused("--timeout is 0.001 to 3600 seconds, not " + timeoutSeconds);
+            throw Failure.usageError("--timeout is 0.001 to 3600 seconds, not " + timeoutSeconds);
         }
         return Duration.ofNanos((long) (timeoutSeconds * 1e9));
     }
 
-    private static Dialect dialect(String word) {
+    private static Dialect dialect(String name) {
         for (var dialect : Dialect.values()) {
-            if (ClusterClient.word(dialect).equals(word)) {
+            if (ClusterClient.dialectName(dialect).equals(name)) {
                 return dialect;
             }
         }
-        throw Failure.misused("--dialect is memberlist or go-doudou, not '" + word + "'");
+        throw Failure.usageError("--dialect is memberlist or go-doudou, not '" + name + "'");
     }
 
     private static KeyRing ring(String list) {
         try {
             return Keys.ring(list);
         } catch (IllegalArgumentException noKey) {
-            throw Failure.misused("--key is 16, 24 or 32 bytes in Base64 or hexadecimal");
+            throw Failure.usageError("--key is 16, 24 or 32 bytes in Base64 or hexadecimal");
         }
     }
 }

@@ -24,7 +24,7 @@ final class ClusterTour implements AutoCloseable {
     /** By then the client is compiled, has discovered all nodes and calls them. */
     private static final Duration BEFORE_KILL = Duration.ofSeconds(6);
 
-    private static final Duration CALLS_MAX = Duration.ofSeconds(90);
+    private static final Duration CALLS_TIMEOUT = Duration.ofSeconds(90);
 
     private final Tour tour;
     private final Terminal terminal;
@@ -73,9 +73,9 @@ final class ClusterTour implements AutoCloseable {
     /** Starts a client that keeps calling the service, and kills a node meanwhile. */
     void killOne(String java) throws IOException, InterruptedException {
         tour.heading("One of them is killed while it is called");
-        var source = Files.writeString(root.resolve("Calls.java"), caller());
+        var source = Files.writeString(root.resolve("Calls.java"), callerSource());
         terminal.line(tour.prompt("cat " + source.getFileName()));
-        tour.show(caller().lines().toList());
+        tour.show(callerSource().lines().toList());
         var program =
                 Program.in(root, java, "-cp", "service/target/lib/*", "Calls.java")
                         .with(
@@ -93,15 +93,15 @@ final class ClusterTour implements AutoCloseable {
                 victim.close();
             }
             Tour.check(
-                    calls.waitFor(CALLS_MAX.toSeconds(), TimeUnit.SECONDS),
-                    "the calls did not end within " + CALLS_MAX.toSeconds() + " s");
+                    calls.waitFor(CALLS_TIMEOUT.toSeconds(), TimeUnit.SECONDS),
+                    "the calls did not end within " + CALLS_TIMEOUT.toSeconds() + " s");
             Tour.check(calls.exitValue() == 0, "a call failed when a node was killed");
         } finally {
             calls.destroyForcibly();
         }
     }
 
-    private String caller() {
+    private String callerSource() {
         return """
         import %1$s.*;
         import io.doudou.app.Application;

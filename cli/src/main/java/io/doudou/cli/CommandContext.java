@@ -37,7 +37,7 @@ record CommandContext(
     }
 
     /** Resolves a path that the user typed against the current folder. */
-    Path resolve(String typed) {
-        return folder.resolve(typed).normalize();
+    Path resolve(String path) {
+        return folder.resolve(path).normalize();
     }
 }

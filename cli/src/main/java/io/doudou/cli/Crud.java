@@ -88,7 +88,7 @@ final class Crud implements Callable<Integer> {
                 });
     }
 
-    private Optional<Known> recordOrReverse(
+    private Optional<RecordAndTables> recordOrReverse(
             Project project, Analysis analysis, ProjectTables tables) {
         var known = record(tables);
         if (known.isEmpty()) {
@@ -98,7 +98,7 @@ final class Crud implements Callable<Integer> {
                 throw new UncheckedIOException(broken);
             }
         }
-        return known.map(record -> new Known(record, tables));
+        return known.map(record -> new RecordAndTables(record, tables));
     }
 
     private Optional<RecordDescription> record(ProjectTables tables) {
@@ -151,10 +151,11 @@ final class Crud implements Callable<Integer> {
     }
 
     private static Set<String> typesElsewhere(Project project, RecordDescription record) {
-        var home = record.record().substring(0, Math.max(0, record.record().lastIndexOf('.')));
+        var packageName =
+                record.record().substring(0, Math.max(0, record.record().lastIndexOf('.')));
         return project.modules().stream()
                 .flatMap(module -> module.javaFiles().stream())
-                .filter(file -> !isIn(file, home))
+                .filter(file -> !isIn(file, packageName))
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .collect(Collectors.toSet());
     }
@@ -166,11 +167,13 @@ final class Crud implements Callable<Integer> {
     private void create(Project project, Path file, String text) {
         try {
             if (Files.exists(file)) {
-                terminal.line(terminal.dim("  kept  " + project.shown(file) + " (exists already)"));
+                terminal.line(
+                        terminal.dim(
+                                "  kept  " + project.relativePath(file) + " (exists already)"));
                 return;
             }
             FileTree.write(file, text);
-            terminal.line(terminal.green("  new   ") + project.shown(file));
+            terminal.line(terminal.green("  new   ") + project.relativePath(file));
         } catch (IOException broken) {
             throw new Failure("cannot write " + file + ": " + broken.getMessage(), broken);
         }
@@ -196,7 +199,7 @@ final class Crud implements Callable<Integer> {
                                 terminal.green("  added ")
                                         + type
                                         + " to "
-                                        + project.shown(file.get()));
+                                        + project.relativePath(file.get()));
                     }
                     return;
                 }
@@ -211,5 +214,5 @@ final class Crud implements Callable<Integer> {
     }
 
     /** An existing record of the table, together with all tables of the project. */
-    private record Known(RecordDescription record, ProjectTables tables) {}
+    private record RecordAndTables(RecordDescription record, ProjectTables tables) {}
 }

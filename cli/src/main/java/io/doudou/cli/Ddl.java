@@ -92,11 +92,11 @@ final class Ddl implements Callable<Integer> {
             return options.read(context, this::reverse);
         }
         var tables = options.tables(context);
-        var plan = tables.plan(options.planned());
+        var plan = tables.plan(options.plannerTerms());
         show(tables, plan);
-        options.refuseObstacles(plan);
+        options.requireNoObstacles(plan);
         if (apply) {
-            tables.with(connection -> apply(connection, plan));
+            tables.withConnection(connection -> apply(connection, plan));
         } else if (!plan.changes().isEmpty()) {
             terminal.blank();
             terminal.line("Nothing was changed yet: doudou ddl --apply");
@@ -119,8 +119,8 @@ final class Ddl implements Callable<Integer> {
             terminal.line(terminal.green("+ ") + change.words());
             change.sql().forEach(sql -> terminal.line(terminal.dim(indented(sql + ";"))));
         }
-        for (var left : plan.left()) {
-            terminal.warning("skipped, because it could lose data (--allow-drop): " + left);
+        for (var skipped : plan.left()) {
+            terminal.warning("skipped, because it could lose data (--allow-drop): " + skipped);
         }
         if (plan.changes().isEmpty() && plan.left().isEmpty() && plan.obstacles().isEmpty()) {
             terminal.line("The tables match the records.");
@@ -146,7 +146,8 @@ final class Ddl implements Callable<Integer> {
                 statement.execute(sql);
             } catch (SQLException refused) {
                 var head = "cannot " + change.words() + ": " + reason(refused);
-                throw new Failure(String.join("\n", head, indented(sql), rest(done)), refused);
+                throw new Failure(
+                        String.join("\n", head, indented(sql), appliedSummary(done)), refused);
             }
         }
     }
@@ -159,7 +160,7 @@ final class Ddl implements Callable<Integer> {
         return String.valueOf(refused.getMessage()).replaceFirst("(?s); SQL statement:.*", "");
     }
 
-    private static String rest(List<String> done) {
+    private static String appliedSummary(List<String> done) {
         return done.isEmpty()
                 ? "No change was completed."
                 : "These changes were applied; run it again for the rest:\n"

@@ -49,7 +49,7 @@ final class DdlOptions {
         return read(
                 context,
                 (_, _, tables) -> {
-                    tables.refuseNone();
+                    tables.requireRecords();
                     return tables;
                 });
     }
@@ -59,12 +59,12 @@ final class DdlOptions {
      * call.
      */
     @FunctionalInterface
-    interface Reading<T> {
+    interface ProjectReader<T> {
         T of(Project project, Analysis analysis, ProjectTables tables);
     }
 
-    /** Compiles the current project and passes it to {@code reading}. */
-    <T> T read(CommandContext context, Reading<T> reading) {
+    /** Compiles the current project and passes it to {@code reader}. */
+    <T> T read(CommandContext context, ProjectReader<T> reader) {
         var project = Project.ofOneService(context.folder());
         var code = new ProjectCode(context, project);
         var settings = settings(context);
@@ -79,7 +79,7 @@ final class DdlOptions {
                     javac,
                     code.sources(),
                     (analysis, compilation) ->
-                            reading.of(
+                            reader.of(
                                     project,
                                     analysis,
                                     ProjectTables.of(project, compilation, settings, libraries)));
@@ -100,19 +100,19 @@ final class DdlOptions {
 
     private String environmentName() {
         if (!env.startsWith(".env.") || env.length() == ".env.".length()) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test");
         }
         return env.substring(".env.".length());
     }
 
     /** The options as the planner takes them. */
-    Planner.Terms planned() {
+    Planner.Terms plannerTerms() {
         var names = new HashMap<String, String>();
         for (var rename : renames) {
             var parts = rename.split(":", 2);
             if (parts.length < 2 || parts[0].isBlank() || parts[1].isBlank()) {
-                throw Failure.misused(
+                throw Failure.usageError(
                         "--rename is '" + rename + "', but must be OLD:NEW, as in book.name:title");
             }
             names.put(parts[0].strip(), parts[1].strip());
@@ -121,7 +121,7 @@ final class DdlOptions {
     }
 
     /** Throws a {@link Failure} that lists the plan's obstacles, if it has any. */
-    void refuseObstacles(Plan plan) {
+    void requireNoObstacles(Plan plan) {
         if (!plan.obstacles().isEmpty()) {
             throw new Failure("nothing was changed, because", plan.obstacles());
         }

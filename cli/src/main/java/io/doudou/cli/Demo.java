@@ -78,7 +78,7 @@ final class Demo implements Callable<Integer> {
         return chosen;
     }
 
-    private int show(Path root, Runnable last) throws IOException, InterruptedException {
+    private int show(Path root, Runnable cleanup) throws IOException, InterruptedException {
         var names = Names.of(root.getFileName().toString(), Optional.empty());
         var tour = new Tour(context, root, names);
         tour.create();
@@ -91,18 +91,18 @@ final class Demo implements Callable<Integer> {
             tour.showTable();
             tour.showPages();
             tour.cluster();
-            tour.sayHowToShip();
+            tour.printDeployCommands();
             if (once) {
                 service.stop();
                 terminal.line(terminal.green("All results were as expected."));
                 return 0;
             }
-            sayWhatIsNext(root);
-            return service.stay(last);
+            printNextSteps(root);
+            return service.awaitExit(cleanup);
         }
     }
 
-    private void sayWhatIsNext(Path root) {
+    private void printNextSteps(Path root) {
         terminal.line("The service runs until Ctrl-C.");
         terminal.line(
                 folder.isPresent()
@@ -116,8 +116,8 @@ final class Demo implements Callable<Integer> {
     private static void delete(Path folder) {
         try {
             FileTree.delete(folder);
-        } catch (IOException left) {
-            throw new UncheckedIOException(left);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

@@ -54,7 +54,7 @@ final class Deploy implements Callable<Integer> {
         var file = options.file(context);
         var kubectl = options.kubectl(context);
         var service = options.deployed(context, kubectl);
-        context.terminal().line(file.getFileName() + " to " + kubectl.place().text());
+        context.terminal().line(file.getFileName() + " to " + kubectl.target().text());
         if (dryRun) {
             service.showDifference(options.project(context), context.environment());
         } else {

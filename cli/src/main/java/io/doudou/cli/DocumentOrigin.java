@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 record DocumentOrigin(String name, String formerName) {
 
-    private static final String WRITTEN = "// Written by \"doudou svc http client\" from ";
+    private static final String HEADER_PREFIX = "// Written by \"doudou svc http client\" from ";
 
     /** Query parameters with credentials, including those of cloud providers' signed URLs. */
     private static final Pattern CREDENTIAL =
@@ -69,16 +69,16 @@ record DocumentOrigin(String name, String formerName) {
     static Optional<String> nameIn(String source) {
         return source.lines()
                 .findFirst()
-                .filter(line -> line.startsWith(WRITTEN))
-                .map(line -> line.substring(WRITTEN.length()));
+                .filter(line -> line.startsWith(HEADER_PREFIX))
+                .map(line -> line.substring(HEADER_PREFIX.length()));
     }
 
     String firstLine() {
-        return WRITTEN + name + "\n";
+        return HEADER_PREFIX + name + "\n";
     }
 
     /** Whether a name from a first line means this document. */
-    boolean isCalled(String other) {
+    boolean hasName(String other) {
         return other.equals(name) || other.equals(formerName);
     }
 

@@ -99,7 +99,8 @@ public final class Doudou implements Runnable {
                                         .addSubcommand(new Init(context))
                                         .addSubcommand(
                                                 new CommandLine(new Http(context))
-                                                        .addSubcommand(new ForeignClient(context)))
+                                                        .addSubcommand(
+                                                                new OpenApiClientCommand(context)))
                                         .addSubcommand(new Crud(context))
                                         .addSubcommand(new Proto(context))
                                         .addSubcommand(
@@ -129,11 +130,12 @@ public final class Doudou implements Runnable {
                 .setErr(terminal.err())
                 .setColorScheme(
                         CommandLine.Help.defaultColorScheme(
-                                terminal.watched() ? Ansi.ON : Ansi.OFF))
+                                terminal.isInteractive() ? Ansi.ON : Ansi.OFF))
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
-                .setParameterExceptionHandler((misuse, words) -> misused(terminal, misuse))
-                .setExecutionExceptionHandler((accident, command, parsed) -> root.failed(accident))
+                .setParameterExceptionHandler((misuse, args) -> misused(terminal, misuse))
+                .setExecutionExceptionHandler(
+                        (exception, command, parsed) -> root.failed(exception))
                 .execute(arguments);
     }
 
@@ -144,13 +146,13 @@ public final class Doudou implements Runnable {
 
     private static int misused(Terminal terminal, ParameterException misuse) {
         var command = misuse.getCommandLine();
-        terminal.failure(sentence(misuse));
+        terminal.failure(message(misuse));
         UnmatchedArgumentException.printSuggestions(misuse, terminal.err());
         terminal.detail("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
-        return Failure.MISUSED;
+        return Failure.USAGE_ERROR;
     }
 
-    private static String sentence(ParameterException misuse) {
+    private static String message(ParameterException misuse) {
         if (!(misuse instanceof UnmatchedArgumentException unmatched)) {
             return String.valueOf(misuse.getMessage());
         }
@@ -163,11 +165,11 @@ public final class Doudou implements Runnable {
                 : "there is no command '" + word + "'";
     }
 
-    private int failed(Exception accident) {
+    private int failed(Exception exception) {
         var status =
-                switch (accident) {
+                switch (exception) {
                     case Failure failure -> {
-                        terminal.failure(failure.sentence());
+                        terminal.failure(failure.message());
                         failure.details().forEach(terminal::detail);
                         yield failure.status();
                     }
@@ -175,22 +177,22 @@ public final class Doudou implements Runnable {
                         terminal.failure(String.valueOf(missing.getMessage()));
                         yield Failure.TOOL_MISSING;
                     }
-                    default -> unexpected(accident);
+                    default -> unexpected(exception);
                 };
         if (verbose) {
-            terminal.detail(trace(accident));
+            terminal.detail(trace(exception));
         }
         return status;
     }
 
-    private int unexpected(Throwable accident) {
-        terminal.failure(accident + (verbose ? "" : " (--verbose shows where)"));
+    private int unexpected(Throwable exception) {
+        terminal.failure(exception + (verbose ? "" : " (--verbose shows where)"));
         return Failure.FAILED;
     }
 
-    private static String trace(Throwable accident) {
+    private static String trace(Throwable exception) {
         var text = new StringWriter();
-        accident.printStackTrace(new PrintWriter(text));
+        exception.printStackTrace(new PrintWriter(text));
         return text.toString();
     }
 }

@@ -73,7 +73,7 @@ final class FishCompletion {
     }
 
     private static String command(CommandSpec command) {
-        return " -a " + command.name() + described(command.usageMessage().header());
+        return " -a " + command.name() + descriptionOption(command.usageMessage().header());
     }
 
     private String option(OptionSpec option) {
@@ -85,7 +85,7 @@ final class FishCompletion {
         if (option.arity().max() > 0) {
             text.append(isFile(option) ? " -r" : " -x");
         }
-        return text + described(option.description());
+        return text + descriptionOption(option.description());
     }
 
     private boolean isFile(ArgSpec argument) {
@@ -95,7 +95,7 @@ final class FishCompletion {
                 || argument.paramLabel().matches("FILE.*|DIR|<.*file.*>");
     }
 
-    private static String described(String... text) {
+    private static String descriptionOption(String... text) {
         return text.length == 0 ? "" : " -d " + quoted(text[0]);
     }
 

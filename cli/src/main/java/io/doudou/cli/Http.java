@@ -77,18 +77,18 @@ final class Http implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var project = Project.around(context.folder());
+        var project = Project.containing(context.folder());
         var code = new ProjectCode(context, project);
         try (var javac = new Javac()) {
             var sources = new ArrayList<>(code.sources());
             var result = read(javac, sources, code);
-            var begun = newImplementations(project, result.plan());
-            if (!begun.isEmpty()) {
-                sources.addAll(begun);
+            var created = newImplementations(project, result.plan());
+            if (!created.isEmpty()) {
+                sources.addAll(created);
                 result = read(javac, sources, code);
             }
             write(project, result);
-            sayHowToServe(begun);
+            printServeHint(created);
         }
         return 0;
     }
@@ -119,21 +119,25 @@ final class Http implements Callable<Integer> {
 
     private static List<SourceText> newImplementations(Module program, Plan plan) {
         var main = program.mainClass().orElseThrow();
-        var home = main.substring(0, Math.max(0, main.lastIndexOf('.')));
+        var packageName = main.substring(0, Math.max(0, main.lastIndexOf('.')));
         return plan.unimplemented().stream()
-                .map(service -> beginning(program, home, service))
+                .map(service -> emptyImplementation(program, packageName, service))
                 .filter(source -> !Files.exists(source.file()))
                 .toList();
     }
 
-    private static SourceText beginning(Module program, String home, String service) {
+    private static SourceText emptyImplementation(
+            Module program, String packageName, String service) {
         var type = service.substring(service.lastIndexOf('.') + 1);
-        var file = program.sources().resolve(home.replace('.', '/')).resolve(type + "Impl.java");
+        var file =
+                program.sources()
+                        .resolve(packageName.replace('.', '/'))
+                        .resolve(type + "Impl.java");
         var text = new StringBuilder();
-        if (!home.isEmpty()) {
-            text.append("package ").append(home).append(";\n\n");
+        if (!packageName.isEmpty()) {
+            text.append("package ").append(packageName).append(";\n\n");
         }
-        if (!service.equals(home + "." + type)) {
+        if (!service.equals(packageName + "." + type)) {
             text.append("import ").append(service).append(";\n\n");
         }
         text.append("/** The implementation of {@link ").append(type).append("}. */\n");
@@ -145,7 +149,7 @@ final class Http implements Callable<Integer> {
         var plan = result.plan();
         for (var addition : plan.additions()) {
             FileTree.write(addition.file(), addition.content());
-            terminal.line(terminal.green("  added ") + shown(project, addition));
+            terminal.line(terminal.green("  added ") + describe(project, addition));
         }
         if (plan.additions().isEmpty()) {
             terminal.line(terminal.dim("  every method is implemented"));
@@ -157,13 +161,13 @@ final class Http implements Callable<Integer> {
             ProjectCode.write(project, terminal, document.getKey(), document.getValue());
         }
         for (var notice : plan.notices()) {
-            var place = project.shown(notice.file()) + ":" + notice.line();
-            terminal.warning(place + ": " + notice.sentence());
+            var place = project.relativePath(notice.file()) + ":" + notice.line();
+            terminal.warning(place + ": " + notice.message());
         }
     }
 
-    static String shown(Project project, Addition addition) {
-        var place = project.shown(addition.file()) + ":" + addition.line();
+    static String describe(Project project, Addition addition) {
+        var place = project.relativePath(addition.file()) + ":" + addition.line();
         return String.join(", ", addition.methods()) + " to " + place;
     }
 
@@ -186,8 +190,8 @@ final class Http implements Callable<Integer> {
         return documents;
     }
 
-    private void sayHowToServe(List<SourceText> begun) {
-        for (var source : begun) {
+    private void printServeHint(List<SourceText> created) {
+        for (var source : created) {
             var name = source.file().getFileName().toString().replace("Impl.java", "");
             terminal.blank();
             terminal.line("Serve it in the main class:");

@@ -52,8 +52,8 @@ final class ImageProgram {
         try (var step = terminal.step("Pushing " + image)) {
             var program = program().with(options);
             var outcome = context.shell().run(program, line -> showProgress(step, line));
-            after("warning ", outcome.lines()).forEach(terminal::warning);
-            var digest = after("digest ", outcome.lines());
+            linesWithPrefix("warning ", outcome.lines()).forEach(terminal::warning);
+            var digest = linesWithPrefix("digest ", outcome.lines());
             if (!digest.isEmpty()) {
                 step.done();
                 return digest.getFirst();
@@ -66,21 +66,22 @@ final class ImageProgram {
     }
 
     private static void showProgress(Step step, String line) {
-        after("progress ", List.of(line)).forEach(percent -> step.progress(percent + " %"));
+        linesWithPrefix("progress ", List.of(line))
+                .forEach(percent -> step.progress(percent + " %"));
     }
 
     private static Failure failure(List<String> lines) {
-        var sentence = after("failure ", lines);
-        return sentence.isEmpty()
+        var messages = linesWithPrefix("failure ", lines);
+        return messages.isEmpty()
                 ? new Failure("the program that pushes images failed", lines)
-                : new Failure(sentence.getFirst(), after("detail ", lines));
+                : new Failure(messages.getFirst(), linesWithPrefix("detail ", lines));
     }
 
     /** The rest of each line with this keyword; the JVM may print other lines. */
-    private static List<String> after(String word, List<String> lines) {
+    private static List<String> linesWithPrefix(String prefix, List<String> lines) {
         return lines.stream()
-                .filter(line -> line.startsWith(word))
-                .map(line -> line.substring(word.length()))
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
                 .toList();
     }
 

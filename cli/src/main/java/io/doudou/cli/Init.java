@@ -1,11 +1,11 @@
 package io.doudou.cli;
 
-import io.doudou.cli.project.DocumentedProject;
 import io.doudou.cli.project.ExampleLogins;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.GrownFile;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.NewProject;
+import io.doudou.cli.project.OpenApiProject;
+import io.doudou.cli.project.SingleFileProject;
 import io.doudou.openapi.DocumentProblem;
 import io.doudou.openapi.DocumentSources;
 
@@ -82,11 +82,11 @@ final class Init implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (file.isPresent() && !file.get().toString().endsWith(".java")) {
-            return serve(context.resolve(file.get().toString()));
+            return createFromDocument(context.resolve(file.get().toString()));
         }
         if (file.isPresent()) {
-            return grow(
-                    new GrownFile(
+            return createFromFile(
+                    new SingleFileProject(
                             JavaFile.read(context.resolve(file.get().toString())),
                             Version.number()));
         }
@@ -96,8 +96,8 @@ final class Init implements Callable<Integer> {
     }
 
     /** Creates a project from an OpenAPI document, with example responses and tests. */
-    private int serve(Path document) throws IOException {
-        checkAlone();
+    private int createFromDocument(Path document) throws IOException {
+        rejectDbAndType();
         var project = new NewProject(folder, packageName, false, Optional.empty());
         var omissions = new ArrayList<String>();
         var logins = new ArrayList<String>();
@@ -110,7 +110,7 @@ final class Init implements Callable<Integer> {
                     omissions.addAll(sources.omissions());
                     logins.addAll(sources.logins());
                     var name = String.valueOf(document.getFileName());
-                    return new DocumentedProject(sources, name, Version.number()).files(names);
+                    return new OpenApiProject(sources, name, Version.number()).files(names);
                 });
         omissions.forEach(context.terminal()::warning);
         return Http.withTests(context.in(context.resolve(folder)), new ExampleLogins(logins))
@@ -122,23 +122,24 @@ final class Init implements Callable<Integer> {
             throw new Failure("there is no file " + document);
         }
         try {
-            return ForeignClient.withOperations(
+            return OpenApiClientCommand.withOperations(
                     DocumentSources.toServe(document.toUri(), packageName));
         } catch (DocumentProblem wrong) {
             throw new Failure(String.valueOf(wrong.getMessage()), wrong);
         }
     }
 
-    private void checkAlone() {
+    private void rejectDbAndType() {
         if (database || type.isPresent()) {
-            throw Failure.misused("--db and --type are not for a project --from a file");
+            throw Failure.usageError("--db and --type are not for a project --from a file");
         }
     }
 
-    private int grow(GrownFile grown) throws IOException {
-        checkAlone();
-        grown.project(folder, packageName)
-                .create(context.folder(), context.terminal(), context.shell(), grown::files);
+    private int createFromFile(SingleFileProject fileProject) throws IOException {
+        rejectDbAndType();
+        fileProject
+                .project(folder, packageName)
+                .create(context.folder(), context.terminal(), context.shell(), fileProject::files);
         return 0;
     }
 }

@@ -42,7 +42,7 @@ final class KubeOptions {
     Path project(CommandContext context) {
         var folder = context.folder();
         return Files.exists(folder.resolve("pom.xml"))
-                ? Project.around(folder).service(folder).home()
+                ? Project.containing(folder).service(folder).home()
                 : folder;
     }
 

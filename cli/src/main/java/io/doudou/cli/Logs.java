@@ -40,14 +40,14 @@ final class Logs implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var words = new ArrayList<>(List.of("logs", "--prefix", "--tail=" + lines));
+        var arguments = new ArrayList<>(List.of("logs", "--prefix", "--tail=" + lines));
         var kubectl = options.kubectl(context);
-        words.add("--selector=" + options.deployed(context, kubectl).selector());
-        words.add("--max-log-requests=" + NODES_MAX);
+        arguments.add("--selector=" + options.deployed(context, kubectl).selector());
+        arguments.add("--max-log-requests=" + NODES_MAX);
         if (follow) {
-            words.add("--follow");
+            arguments.add("--follow");
         }
-        var program = kubectl.program(words.toArray(String[]::new));
+        var program = kubectl.program(arguments.toArray(String[]::new));
         return ShutdownHook.await(context.shell().start(program), () -> {});
     }
 }

@@ -37,7 +37,7 @@ final class Members implements Runnable {
     @Override
     public void run() {
         var terminal = context.terminal();
-        var view = options.client(context).look();
+        var view = options.client(context).fetchView();
         if (json) {
             terminal.line(MemberJson.of(view));
             return;

@@ -55,9 +55,9 @@ final class Migration implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var plan = options.tables(context).plan(options.planned());
-        options.refuseObstacles(plan);
-        plan.left().forEach(left -> terminal.warning("left out (--allow-drop): " + left));
+        var plan = options.tables(context).plan(options.plannerTerms());
+        options.requireNoObstacles(plan);
+        plan.left().forEach(skipped -> terminal.warning("left out (--allow-drop): " + skipped));
         if (plan.changes().isEmpty()) {
             terminal.line("The tables match the records, so there is nothing to migrate.");
             return 0;
@@ -69,7 +69,7 @@ final class Migration implements Callable<Integer> {
         Files.writeString(
                 file,
                 plan.changes().stream().map(Migration::sql).collect(Collectors.joining("\n")));
-        terminal.line(terminal.green("  wrote ") + project.shown(file));
+        terminal.line(terminal.green("  wrote ") + project.relativePath(file));
         return 0;
     }
 
@@ -90,11 +90,11 @@ final class Migration implements Callable<Integer> {
     }
 
     private String words() {
-        var words = name.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", "_");
-        if (words.replace("_", "").isEmpty()) {
+        var description = name.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", "_");
+        if (description.replace("_", "").isEmpty()) {
             throw new Failure(
                     "'" + name + "' is not a usable name: describe what the migration does");
         }
-        return words;
+        return description;
     }
 }

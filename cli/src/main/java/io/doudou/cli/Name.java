@@ -87,7 +87,7 @@ final class Name implements Callable<Integer> {
             case "lowerCamel" -> Cases::toLowerCamel;
             case "snake" -> Cases::toSnake;
             default ->
-                    throw Failure.misused(
+                    throw Failure.usageError(
                             "--strategy is '" + strategy + "', but must be lowerCamel or snake");
         };
     }
@@ -100,14 +100,14 @@ final class Name implements Callable<Integer> {
                         if (!compilation.succeeded()) {
                             throw new Failure(
                                     path + " has syntax errors and was not changed",
-                                    compilation.errors().stream().map(Name::shown).toList());
+                                    compilation.errors().stream().map(Name::describe).toList());
                         }
                         return JsonNames.set(analysis, text, names);
                     });
         }
     }
 
-    private static String shown(Message error) {
+    private static String describe(Message error) {
         return "line " + error.line() + ": " + error.text();
     }
 }

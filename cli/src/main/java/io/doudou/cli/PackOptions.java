@@ -32,15 +32,15 @@ final class PackOptions {
     /** Packages a built service into {@code target/NAME}. */
     PackedService pack(CommandContext context, Service service, String name, boolean hasCache) {
         var packed = new Packing(service, name).run();
-        var notes = service.project().home().resolve("target/doudou/pack");
+        var fingerprints = service.project().home().resolve("target/doudou/pack");
         if (runtime) {
-            new JavaRuntime(context.shell(), context.terminal()).update(packed, notes);
+            new JavaRuntime(context.shell(), context.terminal()).update(packed, fingerprints);
         } else {
             remove(packed.runtime());
         }
         if (hasCache) {
             new AotCache(context.shell(), context.terminal(), context.environment())
-                    .update(packed, notes);
+                    .update(packed, fingerprints);
         } else {
             remove(packed.cache());
         }

@@ -59,39 +59,40 @@ final class Ping implements Callable<Integer> {
     @Override
     public Integer call() {
         if (count < 1 || count > COUNT_MAX) {
-            throw Failure.misused("--count is 1 to " + COUNT_MAX + ", not " + count);
+            throw Failure.usageError("--count is 1 to " + COUNT_MAX + ", not " + count);
         }
         var client = options.client(context);
         // Reading the list first distinguishes a wrong key or label from an absent member.
-        var view = client.look();
+        var view = client.fetchView();
         if (node.isEmpty()) {
             return ping(client, view.seenBy(), "");
         }
         var member = view.member(node.get()).orElseThrow(() -> unknown(node.get(), view.seenBy()));
-        return ping(client, member.home(), node.get());
+        return ping(client, member.address(), node.get());
     }
 
-    private int ping(ClusterClient client, Seed home, String name) {
-        terminal.line(name.isEmpty() ? home.toString() : name + " at " + home);
-        var udp = PingSeries.of(count, () -> client.pingOverUdp(home, name));
+    private int ping(ClusterClient client, Seed address, String name) {
+        terminal.line(name.isEmpty() ? address.toString() : name + " at " + address);
+        var udp = PingSeries.of(count, () -> client.pingOverUdp(address, name));
         terminal.line("  UDP  " + udp.text());
-        var tcp = PingSeries.of(count, () -> client.pingOverTcp(home, name));
+        var tcp = PingSeries.of(count, () -> client.pingOverTcp(address, name));
         terminal.line("  TCP  " + tcp.text());
-        if (udp.isAnswered() && tcp.isAnswered()) {
+        if (udp.hasResponse() && tcp.hasResponse()) {
             return 0;
         }
-        throw new Failure(sentence(udp, tcp, home, name));
+        throw new Failure(failureMessage(udp, tcp, address, name));
     }
 
-    private static String sentence(PingSeries udp, PingSeries tcp, Seed home, String name) {
-        if (tcp.isAnswered()) {
+    private static String failureMessage(
+            PingSeries udp, PingSeries tcp, Seed address, String name) {
+        if (tcp.hasResponse()) {
             return "UDP is blocked on the way to %s or back: open port %d for UDP, too"
-                    .formatted(home, home.port());
+                    .formatted(address, address.port());
         }
-        var who = name.isEmpty() ? home.toString() : "the member " + name;
-        return udp.isAnswered()
+        var who = name.isEmpty() ? address.toString() : "the member " + name;
+        return udp.hasResponse()
                 ? "TCP is blocked on the way to %s: open port %d for TCP, too"
-                        .formatted(home, home.port())
+                        .formatted(address, address.port())
                 : who + " does not respond; it stopped, or another one has its address";
     }
 

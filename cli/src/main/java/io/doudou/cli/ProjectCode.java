@@ -67,7 +67,7 @@ final class ProjectCode {
         if (!problems.isEmpty()) {
             throw new Failure(
                     "the interface has errors, so no file was changed",
-                    problems.stream().map(problem -> problem.shown(project)).toList());
+                    problems.stream().map(problem -> problem.format(project)).toList());
         }
         if (plan.services().isEmpty()) {
             throw new Failure(
@@ -81,10 +81,10 @@ final class ProjectCode {
     static void write(Project project, Terminal terminal, Path file, byte[] content)
             throws IOException {
         if (FileTree.hasContent(file, content)) {
-            terminal.line(terminal.dim("  kept  " + project.shown(file) + " (up to date)"));
+            terminal.line(terminal.dim("  kept  " + project.relativePath(file) + " (up to date)"));
         } else {
             FileTree.write(file, content);
-            terminal.line(terminal.green("  wrote ") + project.shown(file));
+            terminal.line(terminal.green("  wrote ") + project.relativePath(file));
         }
     }
 }

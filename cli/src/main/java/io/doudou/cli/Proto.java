@@ -53,7 +53,7 @@ final class Proto implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var project = Project.around(context.folder());
+        var project = Project.containing(context.folder());
         var code = new ProjectCode(context, project);
         try (var javac = new Javac()) {
             var files =
@@ -91,9 +91,11 @@ final class Proto implements Callable<Integer> {
             var place = group.getKey();
             var types = group.getValue().stream().map(elements::getTypeElement).toList();
             var options = project.generatorOptions(place.module());
-            var made = ProtoFiles.of(elements, types, options, lock -> text(place.file(lock)));
-            check(project, interfaces, made.problems());
-            new TreeMap<>(made.texts()).forEach((name, text) -> files.put(place.file(name), text));
+            var protoFiles =
+                    ProtoFiles.of(elements, types, options, lock -> text(place.file(lock)));
+            check(project, interfaces, protoFiles.problems());
+            new TreeMap<>(protoFiles.texts())
+                    .forEach((name, text) -> files.put(place.file(name), text));
         }
         return files;
     }
@@ -123,14 +125,14 @@ final class Proto implements Callable<Integer> {
 
     private static void check(
             Project project, Map<String, Path> interfaces, Map<String, List<String>> problems) {
-        var sentences = new ArrayList<String>();
+        var messages = new ArrayList<String>();
         for (var each : interfaces.entrySet()) {
             for (var problem : problems.getOrDefault(each.getKey(), List.of())) {
-                sentences.add(project.shown(each.getValue()) + ": " + problem);
+                messages.add(project.relativePath(each.getValue()) + ": " + problem);
             }
         }
-        if (!sentences.isEmpty()) {
-            throw new Failure("the interface has errors, so no file was changed", sentences);
+        if (!messages.isEmpty()) {
+            throw new Failure("the interface has errors, so no file was changed", messages);
         }
     }
 }

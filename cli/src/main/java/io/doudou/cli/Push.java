@@ -40,7 +40,7 @@ final class Push implements Callable<Integer> {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("'v'yyyyMMddHHmmss");
 
-    private static final Pattern ON_THIS_MACHINE =
+    private static final Pattern LOCALHOST =
             Pattern.compile("(localhost|127(?:\\.\\d+)+)(:\\d+)?(/.*)?");
 
     private final CommandContext context;
@@ -123,7 +123,7 @@ final class Push implements Callable<Integer> {
         }
         if (!System.getProperty("os.name").equals("Linux")
                 || !(platforms.isEmpty() || platforms.equals(List.of(own)))) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "--runtime takes the JDK of this machine, so the image fits no other platform;"
                             + " leave it out to use the Java of the base image");
         }
@@ -139,31 +139,31 @@ final class Push implements Callable<Integer> {
     private List<String> options(
             Service service, PackedService packed, String image, List<String> platforms) {
         var home = service.project().home();
-        var words = new ArrayList<>(new ServiceImage(packed).options());
-        words.addAll(List.of("--to", image, "--base", base.orElseGet(this::usualBase)));
-        tags.stream().skip(1).forEach(tag -> words.addAll(List.of("--tag", tag)));
-        platforms.forEach(platform -> words.addAll(List.of("--platform", platform)));
-        words.addAll(List.of("--cache", home.resolve("target/doudou/image").toString()));
-        user.ifPresent(name -> words.addAll(List.of("--login", name)));
+        var arguments = new ArrayList<>(new ServiceImage(packed).options());
+        arguments.addAll(List.of("--to", image, "--base", base.orElseGet(this::defaultBase)));
+        tags.stream().skip(1).forEach(tag -> arguments.addAll(List.of("--tag", tag)));
+        platforms.forEach(platform -> arguments.addAll(List.of("--platform", platform)));
+        arguments.addAll(List.of("--cache", home.resolve("target/doudou/image").toString()));
+        user.ifPresent(name -> arguments.addAll(List.of("--login", name)));
         if (insecure) {
-            words.add("--insecure");
+            arguments.add("--insecure");
         }
-        localHosts().forEach(host -> words.addAll(List.of("--insecure-host", host)));
-        words.addAll(labels(service, home));
-        return words;
+        localHosts().forEach(host -> arguments.addAll(List.of("--insecure-host", host)));
+        arguments.addAll(labels(service, home));
+        return arguments;
     }
 
-    private String usualBase() {
+    private String defaultBase() {
         return packing.hasRuntime() ? ServiceImage.BASE_WITHOUT_JAVA : ServiceImage.BASE_WITH_JAVA;
     }
 
     /** As in Docker, a push to localhost needs no TLS. A base image from another machine does. */
     private List<String> localHosts() {
-        if (!ON_THIS_MACHINE.matcher(repository).matches()) {
+        if (!LOCALHOST.matcher(repository).matches()) {
             return List.of();
         }
         return Stream.concat(Stream.of(repository), base.stream())
-                .map(ON_THIS_MACHINE::matcher)
+                .map(LOCALHOST::matcher)
                 .filter(Matcher::matches)
                 .map(name -> name.group(1))
                 .toList();
@@ -173,12 +173,12 @@ final class Push implements Callable<Integer> {
         var commit = Commit.of(home, context.shell());
         var time = commit.time().toString();
         var prefix = "org.opencontainers.image.";
-        var words = new ArrayList<>(List.of("--created", time));
-        words.addAll(List.of("--label", prefix + "version", service.module().version()));
-        words.addAll(List.of("--label", prefix + "created", time));
+        var arguments = new ArrayList<>(List.of("--created", time));
+        arguments.addAll(List.of("--label", prefix + "version", service.module().version()));
+        arguments.addAll(List.of("--label", prefix + "created", time));
         if (!commit.revision().isEmpty()) {
-            words.addAll(List.of("--label", prefix + "revision", commit.revision()));
+            arguments.addAll(List.of("--label", prefix + "revision", commit.revision()));
         }
-        return words;
+        return arguments;
     }
 }

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 /** Writes Java records from database tables: {@code doudou ddl --reverse}. */
 final class Reverse {
 
-    private static final Pattern USUAL_PREFIX = Pattern.compile("(?i)^(t|tb|tbl)_");
+    private static final Pattern COMMON_PREFIX = Pattern.compile("(?i)^(t|tb|tbl)_");
 
     private final Terminal terminal;
     private final Project project;
@@ -67,7 +67,7 @@ final class Reverse {
 
     /** Writes new records, and adds missing components to existing ones. */
     void write(Analysis analysis) throws IOException {
-        var found = tables.with(this::describe);
+        var found = tables.withConnection(this::describe);
         if (found.isEmpty()) {
             throw new Failure(
                     "there is no table%s%s in %s"
@@ -76,15 +76,17 @@ final class Reverse {
                                     prefix.isEmpty() ? "" : " that begins with " + prefix,
                                     tables.address()));
         }
-        var home = home();
-        var module = module(home);
+        var packageName = targetPackage();
+        var module = module(packageName);
         var known =
                 tables.records().stream()
                         .collect(toMap(RecordDescription::name, record -> record, (one, _) -> one));
         var names = new HashMap<String, String>();
-        var folder = module.sources().resolve(home.replace('.', '/'));
+        var folder = module.sources().resolve(packageName.replace('.', '/'));
         known.values().stream()
-                .filter(record -> record.record().equals(inPackage(home, simpleName(record))))
+                .filter(
+                        record ->
+                                record.record().equals(inPackage(packageName, simpleName(record))))
                 .forEach(record -> names.put(record.name(), simpleName(record)));
         found.forEach(table -> names.put(table.name(), name(table, known, folder)));
         for (var table : found) {
@@ -92,7 +94,7 @@ final class Reverse {
             if (record.isPresent()) {
                 extend(record.get(), table, names, analysis);
             } else {
-                create(module, home, table, names);
+                create(module, packageName, table, names);
             }
         }
     }
@@ -114,38 +116,42 @@ final class Reverse {
     }
 
     /** The record name: without a usual prefix such as {@code t_}, unless a class has that name. */
-    private String newName(String table, Path home) {
-        var usual = USUAL_PREFIX.matcher(table);
+    private String newName(String table, Path packageFolder) {
+        var usual = COMMON_PREFIX.matcher(table);
         var shorter = prefix.isEmpty() && usual.find() ? usual.group() : prefix;
         var name = RecordText.name(table, shorter);
-        return Files.exists(home.resolve(name + ".java")) ? RecordText.name(table, prefix) : name;
+        return Files.exists(packageFolder.resolve(name + ".java"))
+                ? RecordText.name(table, prefix)
+                : name;
     }
 
-    private String name(RecordDescription table, Map<String, RecordDescription> known, Path home) {
+    private String name(
+            RecordDescription table, Map<String, RecordDescription> known, Path packageFolder) {
         var record = known.get(table.name());
-        return record == null ? newName(table.name(), home) : simpleName(record);
+        return record == null ? newName(table.name(), packageFolder) : simpleName(record);
     }
 
     private static String simpleName(RecordDescription record) {
         return record.record().substring(record.record().lastIndexOf('.') + 1);
     }
 
-    private static String inPackage(String home, String name) {
-        return home.isEmpty() ? name : home + "." + name;
+    private static String inPackage(String packageName, String name) {
+        return packageName.isEmpty() ? name : packageName + "." + name;
     }
 
     /** The module that has the package, else the one with the main class. */
-    private Module module(String home) {
+    private Module module(String packageName) {
         return project.modules().stream()
                 .filter(
                         module ->
-                                Files.isDirectory(module.sources().resolve(home.replace('.', '/'))))
+                                Files.isDirectory(
+                                        module.sources().resolve(packageName.replace('.', '/'))))
                 .findFirst()
                 .orElseGet(project::mainModule);
     }
 
     /** The package for new records: a qualified one, else that of other records, else a new one. */
-    private String home() {
+    private String targetPackage() {
         if (folder.contains(".")) {
             return folder;
         }
@@ -160,25 +166,25 @@ final class Reverse {
     }
 
     private void create(
-            Module module, String home, RecordDescription table, Map<String, String> names)
+            Module module, String packageName, RecordDescription table, Map<String, String> names)
             throws IOException {
         var name = names.getOrDefault(table.name(), "");
-        var file = module.sources().resolve(home.replace('.', '/')).resolve(name + ".java");
+        var file = module.sources().resolve(packageName.replace('.', '/')).resolve(name + ".java");
         if (Files.exists(file)) {
             terminal.warning(
                     "%s is there already, so the table %s got no record"
-                            .formatted(project.shown(file), table.name()));
+                            .formatted(project.relativePath(file), table.name()));
             return;
         }
         if (table.columns().stream().noneMatch(Column::key)) {
-            refuseKeyless(table.name());
+            reportMissingKey(table.name());
             return;
         }
-        FileTree.write(file, new RecordText(table, names).file(home, name));
-        terminal.line(terminal.green("  wrote ") + project.shown(file));
+        FileTree.write(file, new RecordText(table, names).file(packageName, name));
+        terminal.line(terminal.green("  wrote ") + project.relativePath(file));
     }
 
-    private void refuseKeyless(String table) {
+    private void reportMissingKey(String table) {
         var message =
                 "the table %s has no primary key, so it got no record; database.jooq() reads it"
                         .formatted(table);
@@ -216,6 +222,6 @@ final class Reverse {
             throw new Failure(
                     "cannot write " + addition.file() + ": " + broken.getMessage(), broken);
         }
-        terminal.line(terminal.green("  added ") + Http.shown(project, addition));
+        terminal.line(terminal.green("  added ") + Http.describe(project, addition));
     }
 }

@@ -51,7 +51,7 @@ final class Run implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var project = Project.around(context.folder()).service(context.folder());
+        var project = Project.containing(context.folder()).service(context.folder());
         if (watch) {
             return watch(project);
         }

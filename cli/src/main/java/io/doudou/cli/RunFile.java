@@ -72,7 +72,7 @@ final class RunFile implements Callable<Integer> {
     }
 
     private void check(JavaFile source) {
-        source.unread().forEach(terminal::warning);
+        source.directiveWarnings().forEach(terminal::warning);
         var needed = libraries().of(source, context.shell(), terminal);
         try (var javac = new Javac()) {
             CompiledFile.of(source, needed.toCompile(), javac).check(context.folder());

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 /** The service process of the demo, from its first response until it has stopped. */
 final class RunningService implements AutoCloseable {
 
-    private static final Duration START_MAX = Duration.ofSeconds(60);
-    private static final Duration STOP_MAX = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Process process;
     private final Terminal terminal;
@@ -31,20 +31,22 @@ final class RunningService implements AutoCloseable {
      *
      * @throws Failure when it exits first, or is not ready in time
      */
-    static RunningService start(Supplier<Process> starts, Terminal terminal, String address)
+    static RunningService start(Supplier<Process> starter, Terminal terminal, String address)
             throws InterruptedException {
-        var service = new RunningService(starts.get(), terminal);
-        var end = System.nanoTime() + START_MAX.toNanos();
+        var service = new RunningService(starter.get(), terminal);
+        var deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         try (var client = HttpClient.newHttpClient()) {
             while (!isReady(client, URI.create(address))) {
                 if (service.process.waitFor(20, TimeUnit.MILLISECONDS)) {
                     throw new Failure(
                             "the service ended with status " + service.process.exitValue());
                 }
-                if (System.nanoTime() - end > 0) {
+                if (System.nanoTime() - deadline > 0) {
                     service.close();
                     throw new Failure(
-                            "the service did not respond within " + START_MAX.toSeconds() + " s");
+                            "the service did not respond within "
+                                    + START_TIMEOUT.toSeconds()
+                                    + " s");
                 }
             }
         }
@@ -52,9 +54,9 @@ final class RunningService implements AutoCloseable {
     }
 
     private static boolean isReady(HttpClient client, URI address) throws InterruptedException {
-        var question = HttpRequest.newBuilder(address.resolve("/go-doudou/health/ready")).build();
+        var request = HttpRequest.newBuilder(address.resolve("/go-doudou/health/ready")).build();
         try {
-            return client.send(question, BodyHandlers.discarding()).statusCode() == 200;
+            return client.send(request, BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException notYet) {
             return false;
         }
@@ -67,8 +69,8 @@ final class RunningService implements AutoCloseable {
      */
     void stop() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(STOP_MAX.toSeconds(), TimeUnit.SECONDS)) {
-            throw new Failure("the service did not stop within " + STOP_MAX.toSeconds() + " s");
+        if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            throw new Failure("the service did not stop within " + STOP_TIMEOUT.toSeconds() + " s");
         }
         // Without signals (on Windows) a stopped process cannot choose its exit status.
         if (process.supportsNormalTermination() && process.exitValue() != 0) {
@@ -80,11 +82,11 @@ final class RunningService implements AutoCloseable {
     /**
      * Waits until the service exits or Ctrl-C stops it.
      *
-     * @param last runs only after Ctrl-C
+     * @param cleanup runs only after Ctrl-C
      * @return the exit status of the service
      */
-    int stay(Runnable last) throws InterruptedException {
-        return ShutdownHook.await(process, last);
+    int awaitExit(Runnable cleanup) throws InterruptedException {
+        return ShutdownHook.await(process, cleanup);
     }
 
     long pid() {

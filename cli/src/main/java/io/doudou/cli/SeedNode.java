@@ -12,8 +12,8 @@ import java.util.Optional;
 /** Runs a seed node, and prints the address at which others join it. */
 final class SeedNode {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int LOOKS_MAX = 300;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int POLLS_MAX = 300;
 
     private final CommandContext context;
     private final Terminal terminal;
@@ -25,19 +25,19 @@ final class SeedNode {
 
     /** Blocks until the process is stopped. */
     void run() {
-        Thread.ofVirtual().start(this::sayWhereItIs);
+        Thread.ofVirtual().start(this::awaitAndPrintAddress);
         SeedProgram.run(context.environment(), Seed.PORT);
     }
 
     /** Asks this node, like any member, for the address that it advertises, and prints that. */
-    private void sayWhereItIs() {
-        var here = new Seed(host(), port());
+    private void awaitAndPrintAddress() {
+        var local = new Seed(host(), port());
         try {
-            for (int i = 0; i < LOOKS_MAX; i++) {
-                context.ticker().sleep(PAUSE);
-                var self = self(here);
+            for (int i = 0; i < POLLS_MAX; i++) {
+                context.ticker().sleep(POLL_INTERVAL);
+                var self = self(local);
                 if (self.isPresent()) {
-                    say(self.get().home());
+                    printAddress(self.get().address());
                     return;
                 }
             }
@@ -46,11 +46,11 @@ final class SeedNode {
         }
     }
 
-    private Optional<ClusterMember> self(Seed here) {
+    private Optional<ClusterMember> self(Seed local) {
         try {
             return new ClusterOptions()
-                    .client(context, here).look().members().stream()
-                            .filter(member -> member.home().port() == here.port())
+                    .client(context, local).fetchView().members().stream()
+                            .filter(member -> member.address().port() == local.port())
                             .filter(member -> member.state().service().equals("seed"))
                             .findFirst();
         } catch (Failure notYet) {
@@ -58,10 +58,10 @@ final class SeedNode {
         }
     }
 
-    private void say(Seed home) {
+    private void printAddress(Seed address) {
         terminal.line(
                 "A seed node runs here. Services join it with "
-                        + terminal.bold("GDD_MODE=micro GDD_MEM_SEED=" + home));
+                        + terminal.bold("GDD_MODE=micro GDD_MEM_SEED=" + address));
         terminal.line(
                 terminal.dim(
                         "doudou cluster members lists them, doudou --help lists all commands;"

@@ -29,7 +29,7 @@ final class ServiceBuild {
      * @throws Failure when it does not compile
      */
     Service run() {
-        return run(Project.around(context.folder()).service(context.folder()));
+        return run(Project.containing(context.folder()).service(context.folder()));
     }
 
     /**

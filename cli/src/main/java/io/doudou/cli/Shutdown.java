@@ -43,7 +43,7 @@ final class Shutdown implements Callable<Integer> {
         var kubectl = options.kubectl(context);
         var service = options.deployed(context, kubectl);
         var names = service.names();
-        terminal.line(terminal.bold(kubectl.place().text()));
+        terminal.line(terminal.bold(kubectl.target().text()));
         if (names.isEmpty()) {
             terminal.line("The service has no objects in this cluster.");
             return 0;
@@ -60,7 +60,7 @@ final class Shutdown implements Callable<Integer> {
     private static boolean isConfirmed() {
         var console = Optional.ofNullable(System.console()).filter(it -> it.isTerminal());
         if (console.isEmpty()) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "there is no terminal to ask for confirmation; add --yes to remove all of"
                             + " this");
         }

@@ -39,20 +39,20 @@ final class ShutdownHook implements AutoCloseable {
     @Override
     public void close() {
         done.countDown();
-        forget(hook);
+        removeHook(hook);
     }
 
     /**
      * Waits for a service process, and stops it when a signal ends this process.
      *
-     * @param last runs after the service was stopped by a signal to this process
+     * @param cleanup runs after the service was stopped by a signal to this process
      * @return the exit status of the service
      */
-    static int await(Process service, Runnable last) throws InterruptedException {
-        var hook = Thread.ofPlatform().unstarted(() -> stop(service, last));
+    static int await(Process service, Runnable cleanup) throws InterruptedException {
+        var hook = Thread.ofPlatform().unstarted(() -> stop(service, cleanup));
         Runtime.getRuntime().addShutdownHook(hook);
         var status = service.waitFor();
-        forget(hook);
+        removeHook(hook);
         return status;
     }
 
@@ -60,7 +60,7 @@ final class ShutdownHook implements AutoCloseable {
      * Runs when a signal ends this process. The process exits with the status of the service, not
      * with that of the signal.
      */
-    private static void stop(Process service, Runnable last) {
+    private static void stop(Process service, Runnable cleanup) {
         service.destroy();
         try {
             if (!service.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
@@ -69,20 +69,20 @@ final class ShutdownHook implements AutoCloseable {
         } catch (InterruptedException stopped) {
             service.destroyForcibly();
         }
-        last.run();
+        cleanup.run();
         Runtime.getRuntime().halt(service.exitValue());
     }
 
-    private static void forget(Thread hook) {
+    private static void removeHook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException stopping) {
             // The hook is running and will end the process, so this thread waits for it.
-            joined(hook);
+            join(hook);
         }
     }
 
-    private static void joined(Thread hook) {
+    private static void join(Thread hook) {
         try {
             hook.join();
         } catch (InterruptedException stopped) {

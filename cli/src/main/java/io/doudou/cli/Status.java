@@ -24,7 +24,7 @@ final class Status implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var kubectl = options.kubectl(context);
         var selector = "--selector=" + options.deployed(context, kubectl).selector();
-        context.terminal().line(kubectl.place().text());
+        context.terminal().line(kubectl.target().text());
         var program = kubectl.program("get", "pods", selector, "-o", "wide");
         return ShutdownHook.await(context.shell().start(program), () -> {});
     }

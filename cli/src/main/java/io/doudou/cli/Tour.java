@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The steps of the demo. Most print a command and its result; a wrong result ends the demo. */
 final class Tour {
 
-    private static final int USUAL_PORT = 6060;
+    private static final int DEFAULT_PORT = 6060;
 
     private final Terminal terminal;
     private final Shell shell;
@@ -32,7 +32,7 @@ final class Tour {
     private final Names names;
     private final String doudou;
     private final String java;
-    private final int port = freePort(USUAL_PORT);
+    private final int port = freePort(DEFAULT_PORT);
     private final String address = "http://localhost:" + port;
     private int steps;
 
@@ -76,11 +76,12 @@ final class Tour {
 
     void create() throws IOException {
         heading("A new project");
-        var above = root.resolveSibling("");
-        Files.createDirectories(above);
+        var parent = root.resolveSibling("");
+        Files.createDirectories(parent);
         var init =
-                Program.in(above, doudou, "svc", "init", names.project(), "--db", "--type", "User");
-        terminal.line(prompt("cd " + above));
+                Program.in(
+                        parent, doudou, "svc", "init", names.project(), "--db", "--type", "User");
+        terminal.line(prompt("cd " + parent));
         run(init).lines().stream()
                 .takeWhile(line -> !line.isBlank())
                 .forEach(line -> terminal.line("  " + line));
@@ -96,16 +97,16 @@ final class Tour {
 
     void showRecord() throws IOException {
         heading("A record is a table; the compiler writes its data access object");
-        var home = "service/src/main/java/" + names.packagePath() + "/service/";
-        var record = Program.in(root, "grep", "-A1", "^@Table", home + "User.java");
+        var folder = "service/src/main/java/" + names.packagePath() + "/service/";
+        var record = Program.in(root, "grep", "-A1", "^@Table", folder + "User.java");
         terminal.line(prompt(record.text()));
-        var text = Files.readAllLines(root.resolve(home + "User.java"));
+        var text = Files.readAllLines(root.resolve(folder + "User.java"));
         int begin = text.indexOf("@Table(name = \"t_user\")");
         show(text.subList(begin, begin + 2));
-        var call = Program.in(root, "grep", "users.page", home + names.type() + "Impl.java");
+        var call = Program.in(root, "grep", "users.page", folder + names.type() + "Impl.java");
         terminal.line(prompt(call.text()));
         show(
-                Files.readAllLines(root.resolve(home + names.type() + "Impl.java")).stream()
+                Files.readAllLines(root.resolve(folder + names.type() + "Impl.java")).stream()
                         .filter(line -> line.contains("users.page"))
                         .toList());
     }
@@ -126,9 +127,9 @@ final class Tour {
         }
         Stream.of("Routes.java", "Client.java")
                 .map(end -> "api/target/generated-sources/annotations/" + inPackage(end))
-                .forEach(this::found);
-        found("api/target/classes/" + inPackage(".openapi.json"));
-        found(jar());
+                .forEach(this::checkGenerated);
+        checkGenerated("api/target/classes/" + inPackage(".openapi.json"));
+        checkGenerated(jar());
     }
 
     private String inPackage(String end) {
@@ -139,7 +140,7 @@ final class Tour {
         return "service/target/" + names.project() + "-service.jar";
     }
 
-    private void found(String file) {
+    private void checkGenerated(String file) {
         check(Files.isRegularFile(root.resolve(file)), file + " was not written");
         terminal.line("  " + terminal.green(" new   ") + file);
     }
@@ -148,7 +149,7 @@ final class Tour {
         heading("The service runs");
         var program = Program.in(root, java, "-jar", jar());
         var chosen =
-                port == USUAL_PORT
+                port == DEFAULT_PORT
                         ? program
                         : program.with(List.of("--port", String.valueOf(port)));
         terminal.line(prompt(chosen.text()));
@@ -157,9 +158,9 @@ final class Tour {
 
     void call() throws IOException {
         heading("A call through the typed client, from another program");
-        var source = Files.writeString(root.resolve("Call.java"), caller());
+        var source = Files.writeString(root.resolve("Call.java"), callerSource());
         terminal.line(prompt("cat " + source.getFileName()));
-        show(caller().lines().toList());
+        show(callerSource().lines().toList());
         var variable = names.service().toUpperCase(Locale.ROOT);
         var program =
                 Program.in(root, java, "-cp", "service/target/lib/*", "Call.java")
@@ -177,7 +178,7 @@ final class Tour {
                 "the client printed something else");
     }
 
-    private String caller() {
+    private String callerSource() {
         return """
         import %1$s.*;
         import io.doudou.fault.Fault;
@@ -270,7 +271,7 @@ final class Tour {
     }
 
     /** Only prints the commands, because they need a registry and a cluster. */
-    void sayHowToShip() {
+    void printDeployCommands() {
         heading("To ship it: an image without Docker, then Kubernetes (not run here)");
         terminal.line(prompt("doudou svc push -r registry.example.com/team"));
         terminal.line(prompt("doudou svc deploy"));
@@ -305,9 +306,9 @@ final class Tour {
         return outcome;
     }
 
-    static void check(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Failure("the demo failed: " + otherwise);
+    static void check(boolean condition, String message) {
+        if (!condition) {
+            throw new Failure("the demo failed: " + message);
         }
     }
 }

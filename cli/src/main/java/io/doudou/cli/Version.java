@@ -22,10 +22,10 @@ final class Version implements Runnable {
 
     @Override
     public void run() {
-        terminal.line(sentence());
+        terminal.line(text());
     }
 
-    private static String sentence() {
+    private static String text() {
         return "doudou " + number() + " (Java " + Runtime.version() + ")";
     }
 
@@ -44,7 +44,7 @@ final class Version implements Runnable {
     static final class Provider implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {sentence()};
+            return new String[] {text()};
         }
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
         })
 final class Watch implements Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -50,10 +50,10 @@ final class Watch implements Callable<Integer> {
     public Integer call() {
         var client = options.client(context);
         // If the first query fails, so does the command, so that a mistyped option is reported.
-        var first = client.look();
+        var first = client.fetchView();
         try (var _ = ShutdownHook.ofThisThread()) {
-            say(MemberChanges.all(first));
-            say(List.of(MemberTable.summary(first) + ", as " + first.seenBy() + " sees it"));
+            print(MemberChanges.all(first));
+            print(List.of(MemberTable.summary(first) + ", as " + first.seenBy() + " sees it"));
             follow(client, first);
         } catch (InterruptedException stopped) {
             terminal.line(terminal.dim("doudou: stopped"));
@@ -63,22 +63,22 @@ final class Watch implements Callable<Integer> {
 
     private void follow(ClusterClient client, ClusterView first) throws InterruptedException {
         var known = first;
-        var isSilent = false;
+        var isUnreachable = false;
         while (true) {
-            context.ticker().sleep(PAUSE);
+            context.ticker().sleep(POLL_INTERVAL);
             try {
-                var now = client.look(candidates(client, known));
-                say(MemberChanges.between(known, now));
-                if (!now.seenBy().equals(known.seenBy()) || isSilent) {
-                    say(List.of("now as " + now.seenBy() + " sees it"));
+                var now = client.fetchView(candidates(client, known));
+                print(MemberChanges.between(known, now));
+                if (!now.seenBy().equals(known.seenBy()) || isUnreachable) {
+                    print(List.of("now as " + now.seenBy() + " sees it"));
                 }
                 known = now;
-                isSilent = false;
-            } catch (Failure silence) {
-                if (!isSilent) {
-                    say(List.of("no member responds: " + silence.sentence()));
+                isUnreachable = false;
+            } catch (Failure failure) {
+                if (!isUnreachable) {
+                    print(List.of("no member responds: " + failure.message()));
                 }
-                isSilent = true;
+                isUnreachable = true;
             }
         }
     }
@@ -86,14 +86,16 @@ final class Watch implements Callable<Integer> {
     /** The members to query: the last one that responded, the seeds, then all present members. */
     private static List<Seed> candidates(ClusterClient client, ClusterView known) {
         var others =
-                known.members().stream().filter(ClusterMember::isPresent).map(ClusterMember::home);
+                known.members().stream()
+                        .filter(ClusterMember::isPresent)
+                        .map(ClusterMember::address);
         return Stream.of(Stream.of(known.seenBy()), client.seeds().stream(), others)
                 .flatMap(all -> all)
                 .distinct()
                 .toList();
     }
 
-    private void say(List<String> lines) {
+    private void print(List<String> lines) {
         var time = terminal.dim(TIME.format(context.ticker().now()));
         lines.forEach(line -> terminal.line(time + "  " + line));
     }

@@ -25,8 +25,8 @@ class ChangedShell implements Shell {
     }
 
     @Override
-    public Output ask(Program program, String input) {
-        return system.ask(change.apply(program), input);
+    public Output runWithInput(Program program, String input) {
+        return system.runWithInput(change.apply(program), input);
     }
 
     @Override

@@ -76,7 +76,7 @@ class CheckoutTest {
     }
 
     @Test
-    void itBuildsAndStartsWhereverItLies() throws IOException, InterruptedException {
+    void itBuildsAndStartsInAPathWithSpaces() throws IOException, InterruptedException {
         packEcho(checkout.resolve("cli/target/doudou-cli.jar"));
 
         assertThat(run("svc", "init", "two words"))

@@ -14,8 +14,8 @@ import java.util.Map;
 /** One run of the command line within this process: its exit status, and what it printed. */
 record CommandRun(int status, String output) {
 
-    static CommandRun of(Shell shell, Path folder, String... words) {
-        return of(shell, folder, Map.of(), Ticker.system(), words);
+    static CommandRun of(Shell shell, Path folder, String... arguments) {
+        return of(shell, folder, Map.of(), Ticker.system(), arguments);
     }
 
     static CommandRun of(
@@ -23,10 +23,10 @@ record CommandRun(int status, String output) {
             Path folder,
             Map<String, String> environment,
             Ticker ticker,
-            String... words) {
+            String... arguments) {
         var output = new StringWriter();
         var context = new CommandContext(terminal(output), shell, folder, environment, ticker);
-        return new CommandRun(Doudou.run(context, words), output.toString());
+        return new CommandRun(Doudou.run(context, arguments), output.toString());
     }
 
     /** A terminal without colours, whose clock stands still. */

@@ -36,12 +36,12 @@ class DeployTest {
     @TempDir private Path folder;
 
     private final Map<String, String> environment = new HashMap<>();
-    private KubectlStandIn kubectl;
+    private FakeKubectl kubectl;
 
     @BeforeEach
     void prepare() throws IOException {
-        kubectl = new KubectlStandIn(Files.createDirectory(folder.resolve("bin")));
-        kubectl.answer("config view", CONFIGURATION);
+        kubectl = new FakeKubectl(Files.createDirectory(folder.resolve("bin")));
+        kubectl.stub("config view", CONFIGURATION);
         Files.writeString(
                 folder.resolve(".env"),
                 "GDD_SERVICE_NAME=usersvc\nGDD_MODE=micro\nGDD_MEM_KEY='c2VjcmV0\"key'\n");
@@ -82,17 +82,17 @@ class DeployTest {
 
     @Test
     void secretsComeFromTheSettingsAndEachNodeIsWaitedFor() throws IOException {
-        kubectl.answer("get secret usersvc", "")
-                .answer("create -f -", "secret/usersvc created")
-                .answer("get -f", "")
-                .answer("apply", list(settings(6060), statefulSet(2, 0, 0)))
-                .answer(
+        kubectl.stub("get secret usersvc", "")
+                .stub("create -f -", "secret/usersvc created")
+                .stub("get -f", "")
+                .stub("apply", list(settings(6060), statefulSet(2, 0, 0)))
+                .stub(
                         "get statefulset/usersvc",
                         statefulSet(2, 1, 2),
                         statefulSet(2, 2, 3),
                         statefulSet(2, 3, 2),
                         statefulSet(2, 3, 3))
-                .answer("get pods", list(pod("usersvc-new", READY, "{}")));
+                .stub("get pods", list(pod("usersvc-new", READY, "{}")));
 
         assertThat(doudou("svc", "deploy"))
                 .isEqualTo(
@@ -113,11 +113,11 @@ class DeployTest {
 
     @Test
     void nodesStartAgainWhenOnlyTheirSettingsChanged() throws IOException {
-        kubectl.answer("get secret usersvc", "secret/usersvc")
-                .answer("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("apply", list(settings(6070), statefulSet(2, 3, 3)))
-                .answer("rollout restart statefulset/usersvc", "restarted")
-                .answer("get statefulset/usersvc", statefulSet(2, 3, 3));
+        kubectl.stub("get secret usersvc", "secret/usersvc")
+                .stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("apply", list(settings(6070), statefulSet(2, 3, 3)))
+                .stub("rollout restart statefulset/usersvc", "restarted")
+                .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 
         assertThat(doudou("svc", "deploy")).contains("3 of 3 nodes");
         assertThat(kubectl.calls()).anyMatch(call -> call.contains("rollout restart"));
@@ -131,10 +131,10 @@ class DeployTest {
                   {"reason": "ImagePullBackOff", "message": "Back-off pulling image"}}}
                 """;
         stuck(pod("usersvc-old", "", waiting), pod("usersvc-new", "", waiting));
-        kubectl.answer(
+        kubectl.stub(
                         "get events",
                         "{\"items\": [{\"message\": \"Failed to pull image: not found\"}]}")
-                .refuse("logs", 1, "container is waiting to start");
+                .stubFailure("logs", 1, "container is waiting to start");
 
         assertThat(doudou("svc", "deploy"))
                 .contains(
@@ -154,8 +154,8 @@ class DeployTest {
                         {"restartCount": 2, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
                          "lastState": {"terminated": {"exitCode": 1, "reason": "Error"}}}
                         """));
-        kubectl.answer("get events", "{\"items\": []}")
-                .answer("logs usersvc-2 --tail=15 --previous", "GDD_PORT is no number\n");
+        kubectl.stub("get events", "{\"items\": []}")
+                .stub("logs usersvc-2 --tail=15 --previous", "GDD_PORT is no number\n");
 
         assertThat(doudou("svc", "deploy"))
                 .contains(
@@ -164,27 +164,27 @@ class DeployTest {
     }
 
     @Test
-    void anotherPasswordReachesNodesThatRun() throws IOException {
-        kubectl.answer("get secret usersvc", "")
-                .answer("create -f -", "secret/usersvc created")
-                .answer("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("apply", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("rollout restart statefulset/usersvc", "restarted")
-                .answer("get statefulset/usersvc", statefulSet(2, 3, 3));
+    void aNewSecretRestartsRunningNodes() throws IOException {
+        kubectl.stub("get secret usersvc", "")
+                .stub("create -f -", "secret/usersvc created")
+                .stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("apply", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("rollout restart statefulset/usersvc", "restarted")
+                .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 
         assertThat(doudou("svc", "deploy")).contains("3 of 3 nodes");
         assertThat(kubectl.calls()).anyMatch(call -> call.contains("rollout restart"));
     }
 
     @Test
-    void aClusterWithoutMemoryIsNamedWhileItIsWaitedFor() throws IOException {
+    void anUnschedulablePodIsReportedDuringTheRollout() throws IOException {
         var condition =
                 """
                 {"type": "PodScheduled", "status": "False", "reason": "Unschedulable",
                  "message": "0/3 nodes are available: 3 Insufficient memory."}
                 """;
         stuck(pod("usersvc-new", condition, "{}"));
-        kubectl.answer("get events", list()).refuse("logs", 1, "not scheduled");
+        kubectl.stub("get events", list()).stubFailure("logs", 1, "not scheduled");
 
         var reason =
                 "usersvc-2 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory.";
@@ -196,8 +196,8 @@ class DeployTest {
     @Test
     void aPodThatIsNeverReadyIsNamedWithTheProbeThatFails() throws IOException {
         stuck(pod("usersvc-new", "", "{\"state\": {\"running\": {}}}"));
-        kubectl.answer("get events", list("{\"message\": \"Readiness probe failed: 503\"}"))
-                .answer("logs usersvc-2 --tail=15 --previous=false", "database is away\n");
+        kubectl.stub("get events", list("{\"message\": \"Readiness probe failed: 503\"}"))
+                .stub("logs usersvc-2 --tail=15 --previous=false", "database is away\n");
 
         assertThat(doudou("svc", "deploy", "--timeout", "3"))
                 .contains(
@@ -209,7 +209,7 @@ class DeployTest {
     @Test
     void aClusterThatRefusesToMakePodsSaysWhy() throws IOException {
         stuck();
-        kubectl.answer("get events", list("{\"message\": \"exceeded quota: memory=1Gi\"}"));
+        kubectl.stub("get events", list("{\"message\": \"exceeded quota: memory=1Gi\"}"));
 
         assertThat(doudou("svc", "deploy", "--timeout", "3"))
                 .contains("0 of 3 nodes of usersvc run after 3 s\n  exceeded quota: memory=1Gi\n");
@@ -217,9 +217,9 @@ class DeployTest {
 
     @Test
     void undoRestoresThePreviousVersion() throws IOException {
-        kubectl.answer("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("rollout undo statefulset/usersvc", "rolled back")
-                .answer("get statefulset/usersvc", statefulSet(2, 3, 3));
+        kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("rollout undo statefulset/usersvc", "rolled back")
+                .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 
         assertThat(doudou("svc", "deploy", "--undo")).contains("3 of 3 nodes");
         assertThat(kubectl.calls()).noneMatch(call -> call.contains("apply"));
@@ -236,16 +236,16 @@ class DeployTest {
                     Error from server (NotFound): namespaces "web" not found | kubectl --context=shop create namespace web
                     Error from server (Forbidden): no rights | Error from server (Forbidden): no rights
                     """)
-    void clustersThatRefuseAreNamedWithWhatToDo(String errors, String sentence) throws IOException {
-        kubectl.refuse("get -f", 1, errors);
+    void kubectlErrorsAreReportedWithAdvice(String errors, String message) throws IOException {
+        kubectl.stubFailure("get -f", 1, errors);
 
-        assertThat(doudou("svc", "deploy")).contains(sentence, errors).endsWith("(status 1)");
+        assertThat(doudou("svc", "deploy")).contains(message, errors).endsWith("(status 1)");
     }
 
     @Test
     void aContextThatKubectlDoesNotKnowIsNamed() throws IOException {
-        kubectl = new KubectlStandIn(Files.createDirectory(folder.resolve("other")));
-        kubectl.refuse("config view", 1, "error: cannot locate context prod");
+        kubectl = new FakeKubectl(Files.createDirectory(folder.resolve("other")));
+        kubectl.stubFailure("config view", 1, "error: cannot locate context prod");
 
         assertThat(doudou("svc", "deploy", "--context", "prod"))
                 .contains(
@@ -266,7 +266,7 @@ class DeployTest {
             Files.writeString(service.resolve(".env"), "GDD_SERVICE_NAME=" + name + "\n");
         }
         Manifests.write(repository.resolve("orders"), "orders", "registry.example/orders:v1");
-        kubectl.answer("get secret", "").answer("diff", "");
+        kubectl.stub("get secret", "").stub("diff", "");
 
         assertThat(doudouIn(repository.resolve("orders"), "svc", "deploy", "--dry-run"))
                 .startsWith("orders_deployment.yaml to cluster shop, namespace web\n");
@@ -275,18 +275,18 @@ class DeployTest {
     }
 
     private void stuck(String... pods) throws IOException {
-        kubectl.answer("get secret usersvc", "secret/usersvc")
-                .answer("get -f", "")
-                .answer("apply", list(statefulSet(2, 1, 2)))
-                .answer("get statefulset/usersvc", statefulSet(2, 1, 2))
-                .answer("get pods", list(pods));
+        kubectl.stub("get secret usersvc", "secret/usersvc")
+                .stub("get -f", "")
+                .stub("apply", list(statefulSet(2, 1, 2)))
+                .stub("get statefulset/usersvc", statefulSet(2, 1, 2))
+                .stub("get pods", list(pods));
     }
 
     @Test
-    void aDatabaseInAFileIsNoDatabaseForPods() throws IOException {
+    void aMissingOrLocalDatabaseUrlIsRejected() throws IOException {
         var file = Manifests.statefulSet(folder, "usersvc");
         Files.writeString(file, "secretKeyRef:\n  key: GDD_DB_URL\n");
-        kubectl.answer("get secret usersvc", "").answer("get -f", "");
+        kubectl.stub("get secret usersvc", "").stub("get -f", "");
 
         assertThat(doudou("svc", "deploy"))
                 .contains(
@@ -298,24 +298,24 @@ class DeployTest {
 
     @Test
     void nothingIsRemovedWithoutAYes() throws IOException {
-        kubectl.answer("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("get secret --selector", list());
+        kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("get secret --selector", list());
 
         assertThat(doudou("svc", "shutdown"))
                 .startsWith("cluster shop, namespace web\n  ConfigMap usersvc\n")
                 .contains("--yes");
         assertThat(kubectl.calls()).noneMatch(call -> call.contains("delete"));
 
-        kubectl.answer("delete", "deleted");
+        kubectl.stub("delete", "deleted");
         assertThat(doudou("svc", "shutdown", "--yes")).endsWith("\u2713 Removing usersvc  0.0 s\n");
         assertThat(kubectl.calls()).anyMatch(call -> call.contains("delete -f "));
     }
 
     @Test
     void logsAndStatusAreThoseOfThePodsOfTheService() throws IOException {
-        kubectl.answer("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .answer("logs --prefix --tail=100 --selector=app=usersvc", "")
-                .answer("get pods --selector=app=usersvc -o wide", "");
+        kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("logs --prefix --tail=100 --selector=app=usersvc", "")
+                .stub("get pods --selector=app=usersvc -o wide", "");
 
         assertThat(doudou("svc", "logs")).isEmpty();
         assertThat(doudou("svc", "status")).isEqualTo("cluster shop, namespace web\n");
@@ -323,7 +323,7 @@ class DeployTest {
 
     @Test
     void aServiceThatIsNotThereHasNoLogs() throws IOException {
-        kubectl.answer("get -f", "");
+        kubectl.stub("get -f", "");
 
         assertThat(doudou("svc", "logs"))
                 .contains(
@@ -340,18 +340,18 @@ class DeployTest {
                 .endsWith("(status 3)");
     }
 
-    private String doudou(String... words) {
-        return doudouIn(folder, words);
+    private String doudou(String... arguments) {
+        return doudouIn(folder, arguments);
     }
 
-    private String doudouIn(Path place, String... words) {
-        var ticker = new ImpatientTicker();
-        var run = CommandRun.of(kubectl.shell(), place, environment, ticker, words);
+    private String doudouIn(Path directory, String... arguments) {
+        var ticker = new NonBlockingTicker();
+        var run = CommandRun.of(kubectl.shell(), directory, environment, ticker, arguments);
         return run.output() + (run.status() == 0 ? "" : "(status " + run.status() + ")");
     }
 
     /** Sleeps without waiting. */
-    private static final class ImpatientTicker implements Ticker {
+    private static final class NonBlockingTicker implements Ticker {
         private Duration passed = Duration.ZERO;
 
         @Override

@@ -23,11 +23,11 @@ class KubectlTest {
 
     @TempDir private Path folder;
 
-    @AutoClose private ClusterStandIn cluster;
+    @AutoClose private FakeKubernetesServer cluster;
 
     @BeforeEach
     void prepare() throws IOException {
-        cluster = new ClusterStandIn();
+        cluster = new FakeKubernetesServer();
         Files.writeString(folder.resolve("clusters"), cluster.configuration());
         Files.writeString(
                 folder.resolve(".env"),
@@ -58,16 +58,16 @@ class KubectlTest {
         assertThat(cluster.paths()).isEmpty();
     }
 
-    private String doudou(String... words) {
-        return CommandRun.of(new ChangedShell(this::real), folder, words).output();
+    private String doudou(String... arguments) {
+        return CommandRun.of(new ChangedShell(this::real), folder, arguments).output();
     }
 
     /** Uses only the fake server's configuration, so that kubectl reaches no other cluster. */
     private Program real(Program program) {
-        var words = new ArrayList<>(program.words());
-        assertThat(words.getFirst()).isEqualTo("kubectl");
-        words.set(0, KUBECTL.require().toString());
-        return new Program(words, program.folder(), program.environment())
+        var arguments = new ArrayList<>(program.command());
+        assertThat(arguments.getFirst()).isEqualTo("kubectl");
+        arguments.set(0, KUBECTL.require().toString());
+        return new Program(arguments, program.folder(), program.environment())
                 .with("KUBECONFIG", folder.resolve("clusters").toString())
                 .with("HOME", folder.toString());
     }

@@ -22,13 +22,12 @@ class MemoryFlagTest {
     private static final String FLAG = "-XX:+ExitOnOutOfMemoryError";
 
     @Test
-    void everyWayToStartANewProjectEndsAProgramThatHasNoMemoryLeft(@TempDir Path folder)
-            throws IOException {
+    void everyLauncherExitsOnOutOfMemoryError(@TempDir Path folder) throws IOException {
         for (var file : new Skeleton(Names.of("shop", Optional.empty()), "1").files()) {
             FileTree.write(folder.resolve(file.path()), file.content());
         }
         assertThat(folder.resolve("Dockerfile")).content().contains("\"" + FLAG + "\"");
-        var service = Service.of(Project.around(folder), Map.of());
-        assertThat(service.program(List.of()).words()).contains(FLAG);
+        var service = Service.of(Project.containing(folder), Map.of());
+        assertThat(service.program(List.of()).command()).contains(FLAG);
     }
 }

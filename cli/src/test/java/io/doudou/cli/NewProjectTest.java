@@ -20,7 +20,7 @@ class NewProjectTest {
         "categories, true, CategoryVo",
         "catalog, false, ItemVo"
     })
-    void itCompilesAndKeepsWhatItsNameSays(String folder, boolean hasDatabase, String type) {
+    void itCompilesAndDerivesTheEntityFromItsName(String folder, boolean hasDatabase, String type) {
         var names = Names.of(folder, Optional.empty());
         var skeleton = new Skeleton(names, "1", hasDatabase, Optional.empty());
 
@@ -40,7 +40,7 @@ class NewProjectTest {
         "record-service, ItemVo",
         "hello-world, ItemVo"
     })
-    void wordsThatJavaOrTheProjectNeedAreNotTaken(String folder, String type) {
+    void theEntityNameAvoidsReservedNames(String folder, String type) {
         assertThat(new Skeleton(Names.of(folder, Optional.empty()), "1").files())
                 .anyMatch(file -> file.path().endsWith("/" + type + ".java"));
     }

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.fail;
 import io.doudou.cli.project.CompiledFile;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileLibraries;
-import io.doudou.cli.project.GrownFile;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Names;
+import io.doudou.cli.project.SingleFileProject;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 
@@ -81,21 +81,21 @@ class OneFileTest {
     }
 
     /** A fake Maven that reports a cached failed lookup unless it gets --update-snapshots. */
-    private static final class ForgetfulMaven extends ChangedShell {
+    private static final class FailingMaven extends ChangedShell {
 
         private static final String CACHED =
                 ". This failure was cached and resolution is not reattempted until tomorrow";
 
-        private final List<String> asked = new ArrayList<>();
+        private final List<String> commands = new ArrayList<>();
 
-        ForgetfulMaven() {
+        FailingMaven() {
             super(_ -> fail("only Maven is asked"));
         }
 
         @Override
         public Outcome run(Program program) {
-            asked.add(program.text());
-            var cached = program.words().contains("--update-snapshots") ? "" : CACHED;
+            commands.add(program.text());
+            var cached = program.command().contains("--update-snapshots") ? "" : CACHED;
             return new Outcome(
                     1,
                     List.of(
@@ -108,9 +108,9 @@ class OneFileTest {
     }
 
     @Test
-    void aLibraryThatWasMissingIsAskedForAgainAndThenNamed() throws IOException {
+    void aCachedFailedLookupIsRetriedAndThenReported() throws IOException {
         var terminal = CommandRun.terminal(Writer.nullWriter());
-        var maven = new ForgetfulMaven();
+        var maven = new FailingMaven();
         var libraries = new FileLibraries(folder.resolve("cache"), "1");
         var file = file("//DEPS org.jsoup:jsoup:0");
         assertThatThrownBy(() -> libraries.of(file, maven, terminal))
@@ -121,12 +121,12 @@ class OneFileTest {
                                         .containsExactly(
                                                 "Failed to execute goal: org.jsoup:jsoup:jar:0 was"
                                                         + " not found"));
-        assertThat(maven.asked).hasSize(2);
+        assertThat(maven.commands).hasSize(2);
     }
 
     @Test
     void commentsThatOnlyJBangKnowsAreWarnedOf() throws IOException {
-        assertThat(file("//JAVA 25\n//SOURCES Other.java\nclass Hello {}").unread())
+        assertThat(file("//JAVA 25\n//SOURCES Other.java\nclass Hello {}").directiveWarnings())
                 .containsExactly("Hello.java: //SOURCES has no effect");
     }
 
@@ -197,7 +197,7 @@ class OneFileTest {
                                 "void main() { Application.from().serve(GreetingsRoutes.of(this));"
                                         + " } public");
         var names = Names.of("hello-service", Optional.empty());
-        var files = new GrownFile(file(text.replace("\n", "\r\n")), "1").files(names);
+        var files = new SingleFileProject(file(text.replace("\n", "\r\n")), "1").files(names);
         assertThat(files.getFirst().content())
                 .contains(
                         "<doudou.main>helloservice.Hello</doudou.main>",

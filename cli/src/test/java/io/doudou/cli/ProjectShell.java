@@ -26,7 +26,7 @@ class ProjectShell extends ChangedShell {
 
     @Override
     public Outcome run(Program program) {
-        if (program.words().getFirst().equals("mvn")) {
+        if (program.command().getFirst().equals("mvn")) {
             listLibraries(program.folder());
             return new Outcome(0, List.of());
         }

@@ -26,26 +26,28 @@ class RunFileTest {
         var hello = Files.readString(Path.of("../examples/Hello.java"));
         var file = folder.toRealPath().resolve("my first service.java");
         try (var service = WatchedProject.start(file, "\uFEFF" + hello.replace("\n", "\r\n"))) {
-            assertThat(service.kept(GREETING)).isEqualTo("200 {\"text\":\"Hello, Ada!\"}");
-            assertThat(service.kept("/go-doudou/doc")).startsWith("200 ").contains("greetings");
+            assertThat(service.getKeepAlive(GREETING)).isEqualTo("200 {\"text\":\"Hello, Ada!\"}");
+            assertThat(service.getKeepAlive("/go-doudou/doc"))
+                    .startsWith("200 ")
+                    .contains("greetings");
 
-            service.printed("documentation at http://127.0.0.1:");
+            service.awaitLine("documentation at http://127.0.0.1:");
 
             service.edit("Hello, ", "Good day, ");
-            service.ask(GREETING, ok("Hello, Ada"), ok("Good day, Ada"));
+            service.requestUntil(GREETING, ok("Hello, Ada"), ok("Good day, Ada"));
 
             service.edit("new Greeting(\"", "new Greeting(7, \"");
-            assertThat(service.ask(GREETING, ok("Good day, Ada"), "service.java:"))
+            assertThat(service.requestUntil(GREETING, ok("Good day, Ada"), "service.java:"))
                     .startsWith("my first service.java:13: ");
-            service.ask(GREETING, ok("Good day, Ada"), "the previous code stays live");
+            service.requestUntil(GREETING, ok("Good day, Ada"), "the previous code stays live");
 
             service.edit("new Greeting(7, \"Good day", "new Greeting(\"Good night");
-            service.ask(GREETING, ok("Good day, Ada"), ok("Good night, Ada"));
+            service.requestUntil(GREETING, ok("Good day, Ada"), ok("Good night, Ada"));
             assertThat(service.stop()).isZero();
         }
     }
 
     private static Predicate<String> ok(String text) {
-        return answer -> answer.contains("200 ") && answer.contains(text);
+        return response -> response.contains("200 ") && response.contains(text);
     }
 }

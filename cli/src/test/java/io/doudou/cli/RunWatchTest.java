@@ -22,23 +22,24 @@ class RunWatchTest {
     void responsesFollowTheSourcesAndNoRequestIsRefusedMeanwhile(@TempDir Path folder)
             throws Exception {
         try (var project = WatchedProject.start(folder.toRealPath())) {
-            assertThat(project.kept(USER)).matches(ok("Ada Lovelace"));
+            assertThat(project.getKeepAlive(USER)).matches(ok("Ada Lovelace"));
 
             project.edit("Ada Lovelace", "Ada King");
-            project.ask(USER, ok("Ada Lovelace"), ok("Ada King"));
-            project.printed("changed UserServiceImpl.java");
-            project.printed("new code is live after");
+            project.requestUntil(USER, ok("Ada Lovelace"), ok("Ada King"));
+            project.awaitLine("changed UserServiceImpl.java");
+            project.awaitLine("new code is live after");
 
             project.edit("new UserVo(1, \"Ada King\"", "new UserVo(\"Ada Byron\"");
-            assertThat(project.ask(USER, ok("Ada King"), "UserServiceImpl.java:"))
+            assertThat(project.requestUntil(USER, ok("Ada King"), "UserServiceImpl.java:"))
                     .startsWith("service/src/main/java/userservice/service/UserServiceImpl.java:15")
                     .contains("constructor UserVo");
-            project.ask(USER, ok("Ada King"), "it does not compile; the previous code stays live");
-            assertThat(project.kept(USER)).matches(ok("Ada King"));
-            assertThat(project.fresh(USER)).matches(ok("Ada King"));
+            project.requestUntil(
+                    USER, ok("Ada King"), "it does not compile; the previous code stays live");
+            assertThat(project.getKeepAlive(USER)).matches(ok("Ada King"));
+            assertThat(project.getOnNewConnection(USER)).matches(ok("Ada King"));
 
             project.edit("new UserVo(\"Ada Byron\"", "new UserVo(1, \"Ada Byron\"");
-            project.ask(USER, ok("Ada King"), ok("Ada Byron"));
+            project.requestUntil(USER, ok("Ada King"), ok("Ada Byron"));
 
             assertThat(project.stop()).isZero();
             assertThat(project.isPortFree()).isTrue();
@@ -46,6 +47,6 @@ class RunWatchTest {
     }
 
     private static Predicate<String> ok(String name) {
-        return answer -> answer.contains("200 ") && answer.contains(name);
+        return response -> response.contains("200 ") && response.contains(name);
     }
 }

@@ -45,13 +45,13 @@ class SchemathesisTest {
     }
 
     private void compare(String address, String examples, String... login) throws Exception {
-        var words = new ArrayList<>(List.of(RequiredTool.SCHEMATHESIS.require().toString()));
-        words.addAll(List.of("run", "openapi.yaml", "--url", address));
-        words.addAll(List.of("--seed", "20261122", "--max-examples", examples));
-        words.addAll(List.of(login));
+        var command = new ArrayList<>(List.of(RequiredTool.SCHEMATHESIS.require().toString()));
+        command.addAll(List.of("run", "openapi.yaml", "--url", address));
+        command.addAll(List.of("--seed", "20261122", "--max-examples", examples));
+        command.addAll(List.of(login));
         var report = folder.resolve("report.txt");
         int status =
-                new ProcessBuilder(words)
+                new ProcessBuilder(command)
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(report.toFile())

@@ -62,7 +62,7 @@ class SeedNodeTest {
         return builder.start();
     }
 
-    private static String doudou(String... words) {
-        return CommandRun.of(Shell.system(), Path.of(""), words).output();
+    private static String doudou(String... arguments) {
+        return CommandRun.of(Shell.system(), Path.of(""), arguments).output();
     }
 }

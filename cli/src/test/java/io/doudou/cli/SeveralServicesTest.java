@@ -58,8 +58,8 @@ class SeveralServicesTest {
 
         assertThat(started).hasSize(1);
         assertThat(started.getFirst().folder()).isEqualTo(repository.resolve("orders"));
-        assertThat(started.getFirst().words()).contains("orders.service.Main");
-        assertThat(ran.getFirst().words())
+        assertThat(started.getFirst().command()).contains("orders.service.Main");
+        assertThat(ran.getFirst().command())
                 .containsSequence(
                         "--projects", ".,orders,orders/api,orders/service", "--also-make");
     }
@@ -68,7 +68,7 @@ class SeveralServicesTest {
     void aFolderWithinAServiceMeansThatService() throws IOException {
         doudou(repository.resolve("users/api"), "svc", "run");
 
-        assertThat(started.getFirst().words()).contains("users.service.Main");
+        assertThat(started.getFirst().command()).contains("users.service.Main");
     }
 
     @Test
@@ -82,7 +82,7 @@ class SeveralServicesTest {
         assertThat(doudou(repository.resolve("orders"), "svc", "run"))
                 .as(output::toString)
                 .isZero();
-        assertThat(started.getFirst().words()).contains("orders.service.Main");
+        assertThat(started.getFirst().command()).contains("orders.service.Main");
     }
 
     @Test
@@ -95,7 +95,7 @@ class SeveralServicesTest {
     }
 
     @Test
-    void theFolderOfAllIsRefusedBeforeAnythingIsBuilt() {
+    void theRepositoryRootIsRejectedBeforeAnyBuild() {
         assertThat(doudou(repository, "svc", "run")).isEqualTo(1);
 
         assertThat(output.toString())
@@ -109,7 +109,7 @@ class SeveralServicesTest {
     void settingsNeedNoDashesBeforeThem() {
         doudou(repository.resolve("orders"), "svc", "run", "--port", "6061", "--mem-seed=a:1");
 
-        assertThat(started.getFirst().words()).endsWith("--port", "6061", "--mem-seed=a:1");
+        assertThat(started.getFirst().command()).endsWith("--port", "6061", "--mem-seed=a:1");
     }
 
     @Test
@@ -144,7 +144,7 @@ class SeveralServicesTest {
         @Override
         public Outcome run(Program program) {
             ran.add(program);
-            return maven.succeeded() || !program.words().getFirst().equals("mvn")
+            return maven.succeeded() || !program.command().getFirst().equals("mvn")
                     ? super.run(program)
                     : maven;
         }

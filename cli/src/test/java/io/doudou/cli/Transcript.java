@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * $ sed s/old/new/ FILE       changes a file
  * $ cp FILE FILE
  * $ sql STATEMENT             changes the database of the project
- * $ member open               a member of a cluster at SEED (see {@link StagedCluster})
+ * $ member open               a member of a cluster at SEED (see {@link FakeCluster})
  * $ export NAME=VALUE         an environment variable of the commands that follow
  * </pre>
  */
@@ -38,9 +38,9 @@ final class Transcript implements AutoCloseable {
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 
     private final Path start;
-    private final List<String> happened = new ArrayList<>();
+    private final List<String> actual = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
-    private final StagedCluster cluster = new StagedCluster();
+    private final FakeCluster cluster = new FakeCluster();
     private Path folder;
 
     private Transcript(Path start) {
@@ -57,13 +57,13 @@ final class Transcript implements AutoCloseable {
         try (var transcript = new Transcript(folder)) {
             for (var line : text.lines().toList()) {
                 if (line.startsWith("$ ")) {
-                    transcript.happened.add(line);
+                    transcript.actual.add(line);
                     transcript.play(line.substring(2));
                 } else if (line.startsWith("### ")) {
-                    transcript.happened.add(line);
+                    transcript.actual.add(line);
                 }
             }
-            return transcript.happened.stream().collect(Collectors.joining("\n", "", "\n"));
+            return transcript.actual.stream().collect(Collectors.joining("\n", "", "\n"));
         }
     }
 
@@ -81,8 +81,8 @@ final class Transcript implements AutoCloseable {
         switch (words[0]) {
             case "doudou" -> doudou(Stream.of(words).skip(1).toArray(String[]::new));
             case "cd" -> folder = folder.resolve(words[1]).normalize();
-            case "cat" -> happened.addAll(Files.readAllLines(folder.resolve(words[1])));
-            case "ls" -> happened.addAll(files());
+            case "cat" -> actual.addAll(Files.readAllLines(folder.resolve(words[1])));
+            case "ls" -> actual.addAll(files());
             case "cp" -> Files.copy(folder.resolve(words[1]), folder.resolve(words[2]));
             case "member" -> cluster.stage(words);
             case "export" -> environment.put(words[1].split("=")[0], words[1].split("=")[1]);
@@ -101,9 +101,9 @@ final class Transcript implements AutoCloseable {
                 .map(cluster::masked)
                 .map(line -> line.replace(start.toString(), "FOLDER"))
                 .map(line -> line.replaceAll("Java [\\d.+]+\\S*\\)", "Java 25)"))
-                .forEach(happened::add);
+                .forEach(actual::add);
         if (run.status() != 0) {
-            happened.add("(status " + run.status() + ")");
+            actual.add("(status " + run.status() + ")");
         }
     }
 

@@ -29,11 +29,11 @@ class TranscriptTest {
             throws IOException, InterruptedException {
         var file = FOLDER.resolve(name);
         var expected = Files.readString(file);
-        var happened = Transcript.played(expected, folder.toRealPath());
+        var actual = Transcript.played(expected, folder.toRealPath());
         if ("1".equals(System.getenv("UPDATE_GOLDEN"))) {
-            Files.writeString(file, happened);
+            Files.writeString(file, actual);
         } else {
-            assertThat(happened).isEqualTo(expected);
+            assertThat(actual).isEqualTo(expected);
         }
     }
 }

@@ -32,24 +32,24 @@ class WatchTest {
 
     @Test
     void everyChangeIsALineUntilItIsStopped() throws Exception {
-        try (var seed = new StagedMember(Envelope.plain(), "a");
-                var other = new StagedMember(Envelope.plain(), "b")) {
-            seed.knows("a", Status.ALIVE, "");
+        try (var seed = new FakeMember(Envelope.plain(), "a");
+                var other = new FakeMember(Envelope.plain(), "b")) {
+            seed.putMember("a", Status.ALIVE, "");
             var watch = watch(seed.address());
             assertThat(lines.next()).isEqualTo("up       a  (gossip %s)", seed.address());
             assertThat(lines.next()).isEqualTo("1 node: 1 up, as %s sees it", seed.address());
 
-            var home = new Address(BYTES.host("127.0.0.1"), other.port());
-            seed.knows("b", home, Status.ALIVE, "");
+            var address = new Address(BYTES.host("127.0.0.1"), other.port());
+            seed.putMember("b", address, Status.ALIVE, "");
             assertThat(afterASecond()).isEqualTo("up       b  (gossip %s)", other.address());
-            seed.knows("b", home, Status.SUSPECT, "");
+            seed.putMember("b", address, Status.SUSPECT, "");
             assertThat(afterASecond()).startsWith("suspect  b");
-            seed.knows("b", home, Status.ALIVE, "");
+            seed.putMember("b", address, Status.ALIVE, "");
             assertThat(afterASecond()).startsWith("up       b");
-            seed.knows("a", Status.ALIVE, "{\"_meta\":{\"service\":\"usersvc\"}}");
+            seed.putMember("a", Status.ALIVE, "{\"_meta\":{\"service\":\"usersvc\"}}");
             assertThat(afterASecond()).startsWith("changed  a  usersvc");
 
-            other.knows("b", Status.ALIVE, "");
+            other.putMember("b", Status.ALIVE, "");
             seed.die();
             assertThat(afterASecond()).startsWith("gone     a");
             assertThat(lines.next()).isEqualTo("now as %s sees it", other.address());
@@ -90,7 +90,7 @@ class WatchTest {
     /** The printed lines without their times. */
     private static final class Lines extends Writer {
         private final BlockingQueue<String> complete = new LinkedBlockingQueue<>();
-        private final StringBuilder begun = new StringBuilder();
+        private final StringBuilder partialLine = new StringBuilder();
 
         String next() throws InterruptedException {
             return String.valueOf(complete.poll(30, TimeUnit.SECONDS))
@@ -99,10 +99,10 @@ class WatchTest {
 
         @Override
         public void write(char[] text, int from, int length) {
-            begun.append(text, from, length);
-            for (int end = begun.indexOf("\n"); end >= 0; end = begun.indexOf("\n")) {
-                complete.addAll(List.of(begun.substring(0, end).stripTrailing()));
-                begun.delete(0, end + 1);
+            partialLine.append(text, from, length);
+            for (int end = partialLine.indexOf("\n"); end >= 0; end = partialLine.indexOf("\n")) {
+                complete.addAll(List.of(partialLine.substring(0, end).stripTrailing()));
+                partialLine.delete(0, end + 1);
             }
         }
 

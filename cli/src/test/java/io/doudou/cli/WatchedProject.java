@@ -33,14 +33,14 @@ import java.util.stream.Stream;
 final class WatchedProject implements AutoCloseable {
 
     /** Far more than a slow machine needs. */
-    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Pattern LISTENING = Pattern.compile("listening on (http://[^/,\\s]+)");
 
     private final Path edited;
     private final Process process;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    private final HttpClient kept = HttpClient.newHttpClient();
+    private final HttpClient client = HttpClient.newHttpClient();
     private final URI address;
 
     private WatchedProject(Path edited, ProcessBuilder builder)
@@ -48,7 +48,7 @@ final class WatchedProject implements AutoCloseable {
         this.edited = edited;
         this.process = builder.start();
         Thread.ofPlatform().daemon().start(() -> process.inputReader().lines().forEach(lines::add));
-        var match = LISTENING.matcher(printed("listening on"));
+        var match = LISTENING.matcher(awaitLine("listening on"));
         if (!match.find()) {
             throw new AssertionError("the service did not say where it listens");
         }
@@ -92,11 +92,11 @@ final class WatchedProject implements AutoCloseable {
     }
 
     /** The command line in a process of its own, without the settings of this one. */
-    static ProcessBuilder builder(Path folder, String... words) {
+    static ProcessBuilder builder(Path folder, String... arguments) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = Stream.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp");
         var program = Stream.of(System.getProperty("java.class.path"), Doudou.class.getName());
-        var all = Stream.of(command, program, Stream.of(words)).flatMap(it -> it).toList();
+        var all = Stream.of(command, program, Stream.of(arguments)).flatMap(it -> it).toList();
         var builder = new ProcessBuilder(all).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("GDD_"));
         return builder;
@@ -117,11 +117,11 @@ final class WatchedProject implements AutoCloseable {
     }
 
     /** Waits for the next line of output with this text, and skips the lines before it. */
-    String printed(String text) throws InterruptedException {
-        var end = System.nanoTime() + WAIT_MAX.toNanos();
+    String awaitLine(String text) throws InterruptedException {
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         var skipped = new StringJoiner("\n");
         while (true) {
-            var line = lines.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            var line = lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (line == null) {
                 throw new AssertionError("`" + text + "` was not printed, but\n" + skipped);
             }
@@ -133,16 +133,16 @@ final class WatchedProject implements AutoCloseable {
     }
 
     /** Status and body of a GET on a connection that stays open all the time. */
-    String kept(String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(address.resolve(path)).timeout(WAIT_MAX).build();
-        var answer = kept.send(request, BodyHandlers.ofString());
-        return answer.statusCode() + " " + answer.body();
+    String getKeepAlive(String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(address.resolve(path)).timeout(TIMEOUT).build();
+        var response = client.send(request, BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
     }
 
     /** The whole response to a GET on a new connection. */
-    String fresh(String path) throws IOException {
+    String getOnNewConnection(String path) throws IOException {
         try (var socket = new Socket(address.getHost(), address.getPort())) {
-            socket.setSoTimeout((int) WAIT_MAX.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             var request = "GET " + path + " HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -154,16 +154,16 @@ final class WatchedProject implements AutoCloseable {
      *
      * @param allowed all responses before must match this
      */
-    void ask(String path, Predicate<String> allowed, Predicate<String> wanted)
+    void requestUntil(String path, Predicate<String> allowed, Predicate<String> wanted)
             throws IOException, InterruptedException {
-        var end = System.nanoTime() + WAIT_MAX.toNanos();
-        while (System.nanoTime() - end < 0) {
-            for (var answer : List.of(kept(path), fresh(path))) {
-                if (wanted.test(answer)) {
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            for (var response : List.of(getKeepAlive(path), getOnNewConnection(path))) {
+                if (wanted.test(response)) {
                     return;
                 }
-                if (!allowed.test(answer)) {
-                    throw new AssertionError("unexpected response: " + answer);
+                if (!allowed.test(response)) {
+                    throw new AssertionError("unexpected response: " + response);
                 }
             }
         }
@@ -176,10 +176,10 @@ final class WatchedProject implements AutoCloseable {
      * @param allowed all responses must match this
      * @return the line
      */
-    String ask(String path, Predicate<String> allowed, String text)
+    String requestUntil(String path, Predicate<String> allowed, String text)
             throws IOException, InterruptedException {
         var line = new AtomicReference<>("");
-        ask(path, allowed, it -> allowed.test(it) && isPrinted(text, line));
+        requestUntil(path, allowed, it -> allowed.test(it) && isPrinted(text, line));
         return line.get();
     }
 
@@ -200,7 +200,7 @@ final class WatchedProject implements AutoCloseable {
      */
     int stop() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("it did not stop");
         }
         return process.exitValue();
@@ -217,7 +217,7 @@ final class WatchedProject implements AutoCloseable {
 
     @Override
     public void close() {
-        kept.close();
+        client.close();
         if (process.isAlive()) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 final class BlockingQueries implements LeasedRegistry.Reader {
 
     /** The pause between retries while Consul elects a leader. */
-    private static final Duration ELECTION = Duration.ofMillis(100);
+    private static final Duration ELECTION_PAUSE = Duration.ofMillis(100);
 
     /** The time limit of blocking queries while a node is suspect. */
     private static final Duration SUSPECT_WAIT = Duration.ofMillis(500);
@@ -35,9 +35,9 @@ final class BlockingQueries implements LeasedRegistry.Reader {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     /** Consul extends a wait by up to a sixteenth; the response needs time to arrive, too. */
-    private static final int SPREAD = 16;
+    private static final int JITTER_DIVISOR = 16;
 
-    private static final Duration WAY = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_MARGIN = Duration.ofSeconds(5);
 
     /** The service name under which Consul registers itself. */
     private static final String CONSUL = "consul";
@@ -46,13 +46,13 @@ final class BlockingQueries implements LeasedRegistry.Reader {
             in -> in.map(tags -> tags.list(JsonReader::string));
 
     private final ConsulAgent agent;
-    private final Duration patience;
+    private final Duration timeout;
     private final Duration wait;
     private final Ticker ticker;
 
     BlockingQueries(ConsulAgent agent, Settings settings, Ticker ticker) {
         this.agent = agent;
-        this.patience = settings.get(ConsulOptions.TIMEOUT);
+        this.timeout = settings.get(ConsulOptions.TIMEOUT);
         this.wait = settings.get(ConsulOptions.WATCH_WAIT);
         this.ticker = ticker;
     }
@@ -63,17 +63,17 @@ final class BlockingQueries implements LeasedRegistry.Reader {
 
     @Override
     public List<Service> read(String name) {
-        var what = "list the nodes of " + name;
-        return found(what, name, ask(what, path(name))).healthy();
+        var action = "list the nodes of " + name;
+        return found(action, name, get(action, path(name))).healthy();
     }
 
-    private Instances.Found found(String what, String name, ConsulAgent.Response response) {
+    private Instances.Found found(String action, String name, ConsulAgent.Response response) {
         if (!response.isOk()) {
-            throw agent.refusal(what, response);
+            throw agent.refusal(action, response);
         }
         var found = Instances.found(name, response.body());
         if (found.healthy().isEmpty() && response.isFiltered()) {
-            throw agent.hidden(what);
+            throw agent.filteredByAcl(action);
         }
         return found;
     }
@@ -81,7 +81,7 @@ final class BlockingQueries implements LeasedRegistry.Reader {
     @Override
     public List<String> names() {
         var problems = new Problems();
-        var response = ask("list services", "/v1/catalog/services?stale");
+        var response = get("list services", "/v1/catalog/services?stale");
         var names = JsonReader.read(response.body(), "services", NAMES, problems);
         if (problems.count() > 0) {
             throw new Malformed("invalid service list from Consul: " + problems.list());
@@ -89,28 +89,28 @@ final class BlockingQueries implements LeasedRegistry.Reader {
         var sorted = new TreeSet<>(names.keySet());
         sorted.remove(CONSUL);
         if (sorted.isEmpty() && response.isFiltered()) {
-            throw agent.hidden("list services");
+            throw agent.filteredByAcl("list services");
         }
         return List.copyOf(sorted);
     }
 
     /** Waits a while for a leader when there is none. */
-    private ConsulAgent.Response ask(String what, String path) {
-        var end = ticker.nanos() + patience.toNanos();
+    private ConsulAgent.Response get(String action, String path) {
+        var end = ticker.nanos() + timeout.toNanos();
         var response = agent.get(path);
-        while (response.isLater() && end - ticker.nanos() > 0) {
+        while (response.isRetryable() && end - ticker.nanos() > 0) {
             pause();
             response = agent.get(path);
         }
         if (!response.isOk()) {
-            throw agent.refusal(what, response);
+            throw agent.refusal(action, response);
         }
         return response;
     }
 
     private void pause() {
         try {
-            ticker.sleep(ELECTION);
+            ticker.sleep(ELECTION_PAUSE);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while waiting for Consul", stopped);
@@ -124,7 +124,7 @@ final class BlockingQueries implements LeasedRegistry.Reader {
         long index = 0;
         while (true) {
             long began = ticker.nanos();
-            var response = changes(service, index, late.isAny() ? SUSPECT_WAIT : wait);
+            var response = changes(service, index, late.hasSuspects() ? SUSPECT_WAIT : wait);
             nodes.accept(late.with(found("report changes of " + service, service, response)));
             // An index that decreases belongs to new data, so start over; with 0 the query would
             // not wait.
@@ -136,9 +136,10 @@ final class BlockingQueries implements LeasedRegistry.Reader {
         }
     }
 
-    private ConsulAgent.Response changes(String service, long index, Duration most) {
-        var question = path(service) + "&index=" + index + "&wait=" + most.toMillis() + "ms";
-        return agent.get(question, most.plus(most.dividedBy(SPREAD)).plus(WAY));
+    private ConsulAgent.Response changes(String service, long index, Duration maxWait) {
+        var query = path(service) + "&index=" + index + "&wait=" + maxWait.toMillis() + "ms";
+        return agent.get(
+                query, maxWait.plus(maxWait.dividedBy(JITTER_DIVISOR)).plus(RESPONSE_MARGIN));
     }
 
     private static Duration min(Duration one, Duration other) {

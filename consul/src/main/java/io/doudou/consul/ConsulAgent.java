@@ -60,11 +60,11 @@ final class ConsulAgent implements AutoCloseable {
          * Whether a later attempt may succeed: the agent has no leader, is starting, or is
          * overloaded.
          */
-        boolean isLater() {
-            return isFailure() || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT;
+        boolean isRetryable() {
+            return isServerError() || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT;
         }
 
-        boolean isFailure() {
+        boolean isServerError() {
             return status >= SERVER_ERROR;
         }
 
@@ -86,16 +86,16 @@ final class ConsulAgent implements AutoCloseable {
     /** The base URL. A scheme in the address takes precedence over the settings. */
     private static String base(String addresses, boolean isTls) {
         var address = addresses.split(",", 2)[0].strip();
-        var isWhole = address.contains("://");
-        var url = isWhole ? address : (isTls ? "https://" : "http://") + address;
+        var hasScheme = address.contains("://");
+        var url = hasScheme ? address : (isTls ? "https://" : "http://") + address;
         var uri = URI.create(url);
-        var hasPort = uri.getPort() > 0 || (isWhole && url.startsWith("https://"));
+        var hasPort = uri.getPort() > 0 || (hasScheme && url.startsWith("https://"));
         return (hasPort ? url : url.replaceFirst("(://[^/]+)", "$1:" + PORT))
                 .replaceFirst("/+$", "");
     }
 
     /** The local address from which the agent is reached; empty when both are on one machine. */
-    Optional<String> seesUsAt() {
+    Optional<String> localAddress() {
         return agent.seesUsAt();
     }
 
@@ -144,13 +144,13 @@ final class ConsulAgent implements AutoCloseable {
     private static long index(HttpResponse<?> response) {
         try {
             return response.headers().firstValue("X-Consul-Index").map(Long::parseLong).orElse(0L);
-        } catch (NumberFormatException senseless) {
+        } catch (NumberFormatException invalid) {
             return 0;
         }
     }
 
     /** The exception for an error response. */
-    Unreachable refusal(String what, Response response) {
+    Unreachable refusal(String action, Response response) {
         var hint =
                 switch (response.status()) {
                     case FORBIDDEN -> ": GDD_CONSUL_TOKEN must be a token whose policy allows it";
@@ -160,14 +160,14 @@ final class ConsulAgent implements AutoCloseable {
                 };
         return new Unreachable(
                 "%s does not %s: %d %s%s"
-                        .formatted(agent, what, response.status(), response.reason(), hint));
+                        .formatted(agent, action, response.status(), response.reason(), hint));
     }
 
     /** The exception for a response that is empty because of the token's ACL. */
-    Unreachable hidden(String what) {
+    Unreachable filteredByAcl(String action) {
         return new Unreachable(
                 "%s does not %s: GDD_CONSUL_TOKEN must be a token whose policy lets it read services and nodes"
-                        .formatted(agent, what));
+                        .formatted(agent, action));
     }
 
     /** Aborts pending requests. Further calls do nothing. */

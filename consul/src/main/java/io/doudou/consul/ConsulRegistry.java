@@ -60,7 +60,7 @@ public final class ConsulRegistry extends LeasedRegistry {
 
     @Override
     public Optional<String> host() {
-        return agent.seesUsAt();
+        return agent.localAddress();
     }
 
     @Override

@@ -46,13 +46,13 @@ final class Instances {
     private Instances() {}
 
     /** One entry of the response. */
-    private record Entry(String machine, Instance instance, List<Check> checks) {
+    private record Entry(String agentAddress, Instance instance, List<Check> checks) {
         boolean isCritical() {
             return checks.stream().anyMatch(Check::isCritical);
         }
 
         /** Whether missing heartbeats are the only problem. */
-        boolean isSilent() {
+        boolean isExpired() {
             return isCritical()
                     && checks.stream().filter(Check::isCritical).allMatch(Check::isExpired);
         }
@@ -72,9 +72,9 @@ final class Instances {
      * The nodes in a response.
      *
      * @param healthy versions with their healthy nodes
-     * @param silent ids of nodes whose heartbeats have stopped
+     * @param expired ids of nodes whose heartbeats have stopped
      */
-    record Found(List<Service> healthy, Set<String> silent) {}
+    record Found(List<Service> healthy, Set<String> expired) {}
 
     /** A registered instance. */
     private record Instance(
@@ -102,23 +102,23 @@ final class Instances {
                     "Consul sent an invalid response about " + name + ": " + problems.list());
         }
         var healthy = new ArrayList<Service>();
-        var silent = new HashSet<String>();
+        var expired = new HashSet<String>();
         for (var entry : entries) {
             var instance = entry.instance();
             if (instance.name().equals(name) && !entry.isCritical()) {
                 healthy.add(service(entry));
-            } else if (instance.name().equals(name) && entry.isSilent()) {
-                silent.add(Registration.nodeId(instance.id(), name));
+            } else if (instance.name().equals(name) && entry.isExpired()) {
+                expired.add(Registration.nodeId(instance.id(), name));
             }
         }
-        return new Found(MicroForm.restored(healthy), silent);
+        return new Found(MicroForm.restored(healthy), expired);
     }
 
     private static Service service(Entry entry) {
         var instance = entry.instance();
         var tags = Tags.read(instance.tags());
         var metadata = tags.metadata().isEmpty() ? instance.meta() : tags.metadata();
-        var host = instance.address().isEmpty() ? entry.machine() : instance.address();
+        var host = instance.address().isEmpty() ? entry.agentAddress() : instance.address();
         var id = Registration.nodeId(instance.id(), instance.name());
         var node = new Node(id, address(host, instance.port()), metadata);
         return new Service(
@@ -131,18 +131,18 @@ final class Instances {
     }
 
     private static Entry readEntry(JsonReader in) {
-        var machine = "";
+        var agentAddress = "";
         var instance = Instance.NONE;
         var checks = List.<Check>of();
         var object = in.object(ENTRY);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
-                case 0 -> machine = readText(in, MACHINE);
+                case 0 -> agentAddress = readText(in, MACHINE);
                 case 1 -> instance = readInstance(in);
                 default -> checks = EmptyAsNull.list(in, Instances::readCheck);
             }
         }
-        return new Entry(machine, instance, checks);
+        return new Entry(agentAddress, instance, checks);
     }
 
     /** Reads an object of which one field is needed. */

@@ -17,29 +17,29 @@ import java.util.Map;
  */
 final class LateNodes {
 
-    private static final Duration SUSPICION = Duration.ofSeconds(6);
+    private static final Duration SUSPECT_TIME = Duration.ofSeconds(6);
 
     private final Ticker ticker;
-    private final Map<String, Long> silentSince = new HashMap<>();
+    private final Map<String, Long> expiredSince = new HashMap<>();
     private List<Service> newest = List.of();
 
     LateNodes(Ticker ticker) {
         this.ticker = ticker;
     }
 
-    boolean isAny() {
-        return silentSince.keySet().stream().anyMatch(this::isSuspect);
+    boolean hasSuspects() {
+        return expiredSince.keySet().stream().anyMatch(this::isSuspect);
     }
 
     private boolean isSuspect(String id) {
-        var since = silentSince.get(id);
-        return since != null && ticker.nanos() - since < SUSPICION.toNanos();
+        var since = expiredSince.get(id);
+        return since != null && ticker.nanos() - since < SUSPECT_TIME.toNanos();
     }
 
     /** The healthy nodes of a response, and those that were listed before and are suspect now. */
     List<Service> with(Instances.Found found) {
-        silentSince.keySet().retainAll(found.silent());
-        found.silent().forEach(id -> silentSince.putIfAbsent(id, ticker.nanos()));
+        expiredSince.keySet().retainAll(found.expired());
+        found.expired().forEach(id -> expiredSince.putIfAbsent(id, ticker.nanos()));
         var suspects = newest.stream().map(this::suspects).toList();
         newest = FollowedServices.withMissing(found.healthy(), suspects);
         return newest;

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  * The registration of one node of one service at a Consul agent.
  *
  * @param id the id in Consul: the node id, unless another service already uses it
- * @param told the service in go-micro's format, with only this node
+ * @param service the service in go-micro's format, with only this node
  */
-record Registration(String id, Service told) {
+record Registration(String id, Service service) {
 
     /** Separates the node id from the service name. */
     private static final String AT = "@";
@@ -54,18 +54,18 @@ record Registration(String id, Service told) {
 
     /** The body of {@code /v1/agent/service/register}. */
     byte[] json(Lease lease, Duration forgetAfter) {
-        var node = told.nodes().getFirst();
+        var node = service.nodes().getFirst();
         var colon = node.address().lastIndexOf(':');
         var port = port(node.address(), colon);
         var host = port > 0 ? node.address().substring(0, colon) : node.address();
-        var tags = new Tags(told.version(), told.endpoints(), node.metadata()).texts();
+        var tags = new Tags(service.version(), service.endpoints(), node.metadata()).texts();
         return JsonWriter.write(
                 (out, _) -> {
                     out.beginObject();
                     out.name("ID");
                     out.value(id);
                     out.name("Name");
-                    out.value(told.name());
+                    out.value(service.name());
                     out.name("Tags");
                     out.list(tags, JsonWriter::value);
                     out.name("Address");
@@ -106,11 +106,11 @@ record Registration(String id, Service told) {
         var meta = new TreeMap<String, String>();
         metadata.forEach(
                 (name, value) -> {
-                    var isFit =
+                    var isValid =
                             META_NAME.matcher(name).matches()
                                     && !name.toLowerCase(Locale.ROOT).startsWith(CONSUL_PREFIX)
                                     && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX;
-                    if (isFit && meta.size() < META_PAIRS_MAX) {
+                    if (isValid && meta.size() < META_PAIRS_MAX) {
                         meta.put(name, value);
                     }
                 });

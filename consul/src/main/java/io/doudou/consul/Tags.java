@@ -117,7 +117,7 @@ record Tags(String version, List<Endpoint> endpoints, Map<String, String> metada
                 new InflaterInputStream(new ByteArrayInputStream(HexFormat.of().parseHex(hex)))) {
             var text = in.readNBytes(TEXT_BYTES_MAX + 1);
             return text.length > TEXT_BYTES_MAX ? Optional.empty() : Optional.of(text);
-        } catch (IOException | IllegalArgumentException senseless) {
+        } catch (IOException | IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

@@ -19,9 +19,9 @@ final class TtlChecks implements RenewedNodes.Store {
      * The time limit of a heartbeat. An agent without a leader responds late, although it has
      * recorded the heartbeat; waiting longer would delay the next one until the TTL ends.
      */
-    private static final Duration HEARTBEAT_LIMIT = Duration.ofSeconds(2);
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BODY = {};
     private static final int NOT_FOUND = 404;
 
     private final ConsulAgent agent;
@@ -63,7 +63,7 @@ final class TtlChecks implements RenewedNodes.Store {
         var response = agent.put("/v1/agent/service/register", json);
         if (!response.isOk()) {
             var refusal = agent.refusal("register " + id, response);
-            if (response.isLater()) {
+            if (response.isRetryable()) {
                 throw refusal;
             }
             forget(single);
@@ -75,12 +75,12 @@ final class TtlChecks implements RenewedNodes.Store {
     public boolean renew(Service single) {
         var id = id(single);
         var path = "/v1/agent/check/pass/" + FailoverClient.encoded("service:" + id);
-        var response = agent.put(path, NOTHING, HEARTBEAT_LIMIT);
+        var response = agent.put(path, EMPTY_BODY, HEARTBEAT_TIMEOUT);
         if (response.isOk()) {
             return true;
         }
         // Consul does not know the check: newer agents respond with 404, older ones with 500.
-        if (response.status() == NOT_FOUND || response.isFailure()) {
+        if (response.status() == NOT_FOUND || response.isServerError()) {
             return false;
         }
         throw agent.refusal("renew " + id, response);
@@ -91,7 +91,7 @@ final class TtlChecks implements RenewedNodes.Store {
         var id = id(single);
         forget(single);
         var path = "/v1/agent/service/deregister/" + FailoverClient.encoded(id);
-        var response = agent.put(path, NOTHING);
+        var response = agent.put(path, EMPTY_BODY);
         if (!response.isOk() && response.status() != NOT_FOUND) {
             throw agent.refusal("deregister " + id, response);
         }

@@ -22,7 +22,7 @@ class ConsulRegistryContractTest extends RegistryContract {
 
     @Override
     protected Registry open() {
-        server.forgetAll();
+        server.deregisterAll();
         return new ConsulRegistry(server.settings(), Ticker.system(), new Random(1));
     }
 

@@ -26,7 +26,7 @@ import java.util.Random;
 @Timeout(90)
 class ConsulRegistryServerTest {
 
-    private static final String CLOSED =
+    private static final String DENY_BY_DEFAULT =
             """
             acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
             """;
@@ -41,8 +41,8 @@ class ConsulRegistryServerTest {
         server = ConsulServer.start();
         try (var registry = open(server.settings())) {
             registry.register(greeter("1.0.0", node("greeter-7", "http://127.0.0.1:6060/api")));
-            var told = server.get("/v1/agent/service/greeter-7");
-            assertThat(told)
+            var registration = server.get("/v1/agent/service/greeter-7");
+            assertThat(registration)
                     .contains(
                             "\"ID\":\"greeter-7\"",
                             "\"Service\":\"greeter\"",
@@ -144,10 +144,10 @@ class ConsulRegistryServerTest {
 
     @Test
     void aRefusalSaysWhichTokenIsMissing() {
-        server = ConsulServer.start(CLOSED);
+        server = ConsulServer.start(DENY_BY_DEFAULT);
         server.await("/v1/acl/token/self?token=root", "AccessorID");
-        try (var stranger = open(server.settings())) {
-            assertThatThrownBy(() -> stranger.register(USERS))
+        try (var anonymous = open(server.settings())) {
+            assertThatThrownBy(() -> anonymous.register(USERS))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("403", "GDD_CONSUL_TOKEN", "users-1");
         }
@@ -159,18 +159,18 @@ class ConsulRegistryServerTest {
 
     @Test
     void aTokenWithoutReadPermissionGetsAnErrorAndNotAnEmptyList() {
-        server = ConsulServer.start(CLOSED);
+        server = ConsulServer.start(DENY_BY_DEFAULT);
         server.await("/v1/acl/token/self?token=root", "AccessorID");
         var token =
                 server.put("/v1/acl/token", "{}", "X-Consul-Token", "root")
                         .replaceAll("(?s).*\"SecretID\":\\s*\"([^\"]+)\".*", "$1");
         try (var known = open(server.settings().with(ConsulOptions.TOKEN, "root"));
-                var blind = open(server.settings().with(ConsulOptions.TOKEN, token))) {
+                var withoutRead = open(server.settings().with(ConsulOptions.TOKEN, token))) {
             known.register(USERS);
-            assertThatThrownBy(() -> blind.lookup("users"))
+            assertThatThrownBy(() -> withoutRead.lookup("users"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_CONSUL_TOKEN");
-            assertThatThrownBy(blind::list)
+            assertThatThrownBy(withoutRead::list)
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_CONSUL_TOKEN");
             assertThat(known.lookup("nobody")).isEmpty();

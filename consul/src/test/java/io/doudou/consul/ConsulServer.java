@@ -117,7 +117,7 @@ final class ConsulServer implements AutoCloseable {
     private String send(HttpRequest.Builder request) {
         try {
             return http.send(request.build(), BodyHandlers.ofString(UTF_8)).body();
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return "";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -126,7 +126,7 @@ final class ConsulServer implements AutoCloseable {
     }
 
     /** Deregisters every service that earlier tests have left. */
-    void forgetAll() {
+    void deregisterAll() {
         var ids = get("/v1/agent/services").split("\"ID\":\"");
         for (int i = 1; i < ids.length; i++) {
             put("/v1/agent/service/deregister/" + ids[i].substring(0, ids[i].indexOf('"')), "");

@@ -50,7 +50,7 @@ class SlowAgentTest {
     void startAgent() throws IOException {
         agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         agent.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        agent.createContext("/", exchange -> response(exchange, "[]"));
+        agent.createContext("/", exchange -> respond(exchange, "[]"));
         agent.start();
     }
 
@@ -60,7 +60,7 @@ class SlowAgentTest {
         agent.stop(0);
     }
 
-    private static void response(HttpExchange exchange, String json) throws IOException {
+    private static void respond(HttpExchange exchange, String json) throws IOException {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             exchange.getResponseHeaders().add("X-Consul-Index", Long.toString(System.nanoTime()));
@@ -136,7 +136,7 @@ class SlowAgentTest {
     /** Consul behaves like this when it restarts with its data. */
     @Test
     void nodesThatAreBrieflyMissingAfterAnOutageAreKept() throws Exception {
-        answer("[" + ONE + "]", "", "[" + ONE + "]", "[]");
+        respondWith("[" + ONE + "]", "", "[" + ONE + "]", "[]");
         try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1));
                 var watch = registry.watch("users")) {
             assertNeverEmpty(watch);
@@ -144,8 +144,8 @@ class SlowAgentTest {
     }
 
     @Test
-    void aWatchThatBeginsMeanwhileKnowsWhatTheLastLookUpHasFound() throws Exception {
-        answer("[" + ONE + "]", "", "[]");
+    void aWatchStartedDuringAnOutageKeepsTheNodesOfTheLastLookUp() throws Exception {
+        respondWith("[" + ONE + "]", "", "[]");
         try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1))) {
             assertThat(registry.lookup("users")).hasSize(1);
             try (var watch = registry.watch("users")) {
@@ -155,13 +155,13 @@ class SlowAgentTest {
     }
 
     /** Responds with these bodies in turn, then with two nodes; an empty body is invalid JSON. */
-    private void answer(String... first) {
-        var answers = new LinkedBlockingQueue<>(List.of(first));
+    private void respondWith(String... first) {
+        var responses = new LinkedBlockingQueue<>(List.of(first));
         agent.createContext(
                 "/v1/health/service/users",
                 exchange -> {
-                    var next = answers.poll();
-                    response(exchange, next == null ? "[" + ONE + "," + OTHER + "]" : next);
+                    var next = responses.poll();
+                    respond(exchange, next == null ? "[" + ONE + "," + OTHER + "]" : next);
                 });
     }
 

@@ -57,8 +57,8 @@ class TagsTest {
     @Test
     void theEndpointOfTheGreeterIsWrittenByteForByte() {
         var written = Tags.read(List.of(HELLO)).texts().getFirst();
-        assertThat(Packed.text(written))
-                .isEqualTo(Packed.text(HELLO))
+        assertThat(CompressedTags.text(written))
+                .isEqualTo(CompressedTags.text(HELLO))
                 .startsWith("{\"name\":\"Greeter.Hello\",\"request\":{\"name\":\"HelloRequest\"")
                 .endsWith("\"values\":null}]},\"metadata\":{\"stream\":\"false\"}}");
     }

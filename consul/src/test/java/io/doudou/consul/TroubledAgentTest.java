@@ -31,7 +31,7 @@ class TroubledAgentTest {
 
     private static final String TOKEN = "9d1a3a1c-5f3e-4b51-9ad5-8a0b4f1f7a11";
 
-    private static final String CLOSED =
+    private static final String DENY_BY_DEFAULT =
             """
             acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
             """;
@@ -43,9 +43,9 @@ class TroubledAgentTest {
 
     @Test
     void heartbeatsResumeAfterTheTokenWasRefusedForAWhile() throws Exception {
-        server = ConsulServer.start(CLOSED);
+        server = ConsulServer.start(DENY_BY_DEFAULT);
         server.await("/v1/acl/token/self?token=root", "AccessorID");
-        var accessor = allow();
+        var accessor = createToken();
         var settings =
                 server.settings()
                         .with(ConsulOptions.TOKEN, TOKEN)
@@ -57,14 +57,14 @@ class TroubledAgentTest {
             server.delete("/v1/acl/token/" + accessor, "X-Consul-Token", "root");
             eventually(() -> isRefused(registry));
             server.await("/v1/agent/checks?token=root", "TTL expired");
-            allow();
+            createToken();
             server.await("/v1/agent/checks?token=root", "\"Status\":\"passing\"");
             awaitUsers(registry);
         }
     }
 
     /** Creates the token again, and returns its accessor id, by which it is deleted. */
-    private String allow() {
+    private String createToken() {
         var policy = "{\"SecretID\":\"%s\",\"Policies\":[{\"Name\":\"global-management\"}]}";
         return server.put("/v1/acl/token", policy.formatted(TOKEN), "X-Consul-Token", "root")
                 .replaceAll("(?s).*\"AccessorID\":\\s*\"([^\"]+)\".*", "$1");
@@ -86,8 +86,8 @@ class TroubledAgentTest {
     @Test
     void callsToASlowAgentTimeOutAndNodesStayKnown() throws Exception {
         server = ConsulServer.start();
-        var impatient = server.settings().with(ConsulOptions.TIMEOUT, Duration.ofMillis(500));
-        try (var registry = open(impatient)) {
+        var shortTimeout = server.settings().with(ConsulOptions.TIMEOUT, Duration.ofMillis(500));
+        try (var registry = open(shortTimeout)) {
             registry.register(USERS);
             awaitUsers(registry);
             server.signal("STOP");

@@ -51,7 +51,7 @@ class TrustTest {
     }
 
     @Test
-    void anAddressWithoutAProtocolIsEncryptedWhereConsulsOwnVariableSaysSo() {
+    void consulHttpSslEnablesTlsForAnAddressWithoutAScheme() {
         var variables =
                 Map.of(
                         "CONSUL_HTTP_ADDR", secure.get(ConsulOptions.ADDRESS).substring(8),

@@ -36,15 +36,15 @@ public final class Courier implements AutoCloseable {
     private final Terms terms;
 
     /** Held by the delivering thread; fair, so that messages keep their order. */
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock deliveryLock = new ReentrantLock(true);
 
-    private final Worker watch;
+    private final Worker watchdog;
 
     // Guarded by this: which thread delivers or pauses, until when, and whether it was interrupted.
     private @Nullable Thread working;
     private @Nullable Thread pausing;
     private long endNanos;
-    private boolean late;
+    private boolean isOverdue;
     private boolean closing;
     private boolean abandoned;
 
@@ -72,14 +72,15 @@ public final class Courier implements AutoCloseable {
         this.topic = topic;
         this.receiver = receiver;
         this.terms = terms;
-        this.watch = new Workers(office.ticker()).create("time-limits-" + topic, this::watch);
-        watch.start();
+        this.watchdog =
+                new Workers(office.ticker()).create("time-limits-" + topic, this::enforceTimeLimit);
+        watchdog.start();
     }
 
     /** Delivers a message; blocks until the result is known. */
     public Outcome deliver(Message message) {
         try {
-            turn.lockInterruptibly();
+            deliveryLock.lockInterruptibly();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return Outcome.RETURNED;
@@ -87,7 +88,7 @@ public final class Courier implements AutoCloseable {
         try {
             return attempts(message);
         } finally {
-            turn.unlock();
+            deliveryLock.unlock();
         }
     }
 
@@ -129,7 +130,7 @@ public final class Courier implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (working == null) {
-            watch.close();
+            watchdog.close();
         }
     }
 
@@ -145,7 +146,7 @@ public final class Courier implements AutoCloseable {
         var scope = message.scope();
         for (int attempt = 1; ; attempt++) {
             var deadline = office.ticker().nanos() + terms.timeLimit().toNanos();
-            if (!isBegun(deadline)) {
+            if (!tryBegin(deadline)) {
                 return Outcome.RETURNED;
             }
             var delivery = new Delivery(topic, message, attempt);
@@ -167,12 +168,12 @@ public final class Courier implements AutoCloseable {
     }
 
     /** Begins an attempt with a time limit; false when the subscription is closed. */
-    private synchronized boolean isBegun(long deadline) {
+    private synchronized boolean tryBegin(long deadline) {
         if (closing) {
             return false;
         }
         working = Thread.currentThread();
-        late = false;
+        isOverdue = false;
         endNanos = deadline;
         return true;
     }
@@ -190,24 +191,24 @@ public final class Courier implements AutoCloseable {
             // An Error of the receiver counts as a failed attempt: the next message may succeed.
             failure = Optional.of(thrown);
         }
-        return ended(failure);
+        return endAttempt(failure);
     }
 
     /** Ends the attempt, and clears an interrupt that was meant for it. */
-    private synchronized Optional<Throwable> ended(Optional<Throwable> failure) {
+    private synchronized Optional<Throwable> endAttempt(Optional<Throwable> failure) {
         working = null;
         Thread.interrupted();
         if (closing) {
             notifyAll();
-            watch.close();
+            watchdog.close();
         }
         if (abandoned) {
             return failure.map(thrown -> new Stopped());
         }
-        return late ? failure.map(this::tooLong) : failure;
+        return isOverdue ? failure.map(this::asTimeout) : failure;
     }
 
-    private Throwable tooLong(Throwable thrown) {
+    private Throwable asTimeout(Throwable thrown) {
         return thrown instanceof InterruptedException
                 ? new IllegalStateException(
                         "interrupted after " + Durations.format(terms.timeLimit()), thrown)
@@ -243,10 +244,10 @@ public final class Courier implements AutoCloseable {
 
     /** Exponential backoff, half of which is jitter. */
     private Duration backoff(int failed) {
-        var most = terms.backoffMax().toNanos();
-        var full = Math.min(terms.backoff().toNanos(), most);
-        for (int i = 1; i < failed && full < most; i++) {
-            full = Math.min(2 * full, most);
+        var maxNanos = terms.backoffMax().toNanos();
+        var full = Math.min(terms.backoff().toNanos(), maxNanos);
+        for (int i = 1; i < failed && full < maxNanos; i++) {
+            full = Math.min(2 * full, maxNanos);
         }
         return Duration.ofNanos(full / 2 + office.random().nextLong(full / 2 + 1));
     }
@@ -270,8 +271,8 @@ public final class Courier implements AutoCloseable {
     private void publishDeadLetter(Delivery last, Throwable failure) {
         var deadTopic = DeadLetter.topic(topic);
         try {
-            var letter = DeadLetter.of(last, terms.queue(), failure.toString());
-            office.deadLetters().accept(deadTopic, letter);
+            var deadLetter = DeadLetter.of(last, terms.queue(), failure.toString());
+            office.deadLetters().accept(deadTopic, deadLetter);
         } catch (IllegalArgumentException refused) {
             office.deadLetters().accept(deadTopic, last.message());
             LOG.log(
@@ -283,21 +284,21 @@ public final class Courier implements AutoCloseable {
     }
 
     /** Sleeps until an attempt could exceed its time limit. */
-    private void watch() throws InterruptedException {
-        office.ticker().sleep(Duration.ofNanos(interruptLate()));
+    private void enforceTimeLimit() throws InterruptedException {
+        office.ticker().sleep(Duration.ofNanos(interruptOverdue()));
     }
 
     /** Interrupts an overdue attempt; returns the nanoseconds until the next check. */
-    private synchronized long interruptLate() {
+    private synchronized long interruptOverdue() {
         var limit = terms.timeLimit().toNanos();
         var left = endNanos - office.ticker().nanos();
         if (working == null || left > 0) {
             return working == null ? limit : left;
         }
-        if (late) {
+        if (isOverdue) {
             LOG.log(Level.WARNING, "a receiver of " + topic + " ignores its interrupt");
         }
-        late = true;
+        isOverdue = true;
         working.interrupt();
         endNanos += limit;
         return limit;

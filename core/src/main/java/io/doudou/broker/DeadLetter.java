@@ -49,13 +49,13 @@ public final class DeadLetter {
      * @param queue the subscription's queue
      */
     public static Message of(Delivery last, Optional<String> queue, String reason) {
-        var letter =
+        var deadLetter =
                 last.message()
                         .without(QUEUE)
                         .with(TOPIC, last.topic())
                         .with(ATTEMPTS, Integer.toString(last.attempt()))
                         .with(REASON, clean(reason));
-        return queue.map(name -> letter.with(QUEUE, name)).orElse(letter);
+        return queue.map(name -> deadLetter.with(QUEUE, name)).orElse(deadLetter);
     }
 
     private static String clean(String reason) {

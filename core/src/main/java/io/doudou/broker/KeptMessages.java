@@ -63,17 +63,17 @@ public final class KeptMessages implements AutoCloseable {
     }
 
     /** Publishes a dead letter; returns true to acknowledge its message, and throws on failure. */
-    public boolean isBuried(String deadTopic, Message letter) {
-        publishDeadLetter(deadTopic, letter);
+    public boolean isBuried(String deadTopic, Message deadLetter) {
+        publishDeadLetter(deadTopic, deadLetter);
         return !isUnpublished;
     }
 
-    private void publishDeadLetter(String deadTopic, Message letter) {
+    private void publishDeadLetter(String deadTopic, Message deadLetter) {
         isUnpublished = true;
         isRefused = false;
         for (var wait = RETRY_MIN; ; wait = RETRY_MAX) {
             try {
-                office.deadLetters().accept(deadTopic, letter);
+                office.deadLetters().accept(deadTopic, deadLetter);
                 isUnpublished = false;
                 return;
             } catch (IllegalArgumentException refused) {
@@ -81,21 +81,21 @@ public final class KeptMessages implements AutoCloseable {
                 throw refused;
             } catch (Cancelled stopped) {
                 throw stopped;
-            } catch (ServiceException away) {
+            } catch (ServiceException unavailable) {
                 if (isEnding) {
-                    throw away;
+                    throw unavailable;
                 }
                 LOG.log(
                         wait.equals(RETRY_MIN) ? Level.WARNING : Level.DEBUG,
                         "messages of {0} wait until a dead letter is published, retrying: {1}",
                         topic,
-                        away.getMessage());
-                rest(wait);
+                        unavailable.getMessage());
+                pause(wait);
             }
         }
     }
 
-    private void rest(Duration wait) {
+    private void pause(Duration wait) {
         try {
             office.ticker().sleep(wait);
         } catch (InterruptedException stopped) {

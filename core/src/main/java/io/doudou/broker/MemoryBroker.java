@@ -36,7 +36,7 @@ final class MemoryBroker implements Broker {
     private volatile boolean closed;
 
     MemoryBroker(Ticker ticker, RandomGenerator random) {
-        this.office = new Courier.Office(this::hand, ticker, random);
+        this.office = new Courier.Office(this::enqueue, ticker, random);
         this.workers = new Workers(ticker);
     }
 
@@ -57,11 +57,11 @@ final class MemoryBroker implements Broker {
     public void publish(String topic, Message message) {
         requireOpen();
         Broker.requireTopic(topic);
-        hand(topic, message.sentIn(CallScope.current()));
+        enqueue(topic, message.sentIn(CallScope.current()));
     }
 
     /** Reserves space in a fixed order, so that publishers cannot deadlock. */
-    private void hand(String topic, Message message) {
+    private void enqueue(String topic, Message message) {
         var messageQueues = topics.getOrDefault(topic, List.of());
         var end =
                 office.ticker().nanos()
@@ -110,7 +110,7 @@ final class MemoryBroker implements Broker {
     private MessageQueue messageQueue(String topic, Terms terms) {
         var all = new ArrayList<>(topics.getOrDefault(topic, List.of()));
         for (var messageQueue : all) {
-            if (messageQueue.isOf(terms)) {
+            if (messageQueue.matches(terms)) {
                 return messageQueue;
             }
         }

@@ -34,7 +34,7 @@ public final class Message {
 
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f]");
 
-    private static final SortedMap<String, String> NO_HEADER = fields(Map.of());
+    private static final SortedMap<String, String> NO_HEADERS = copyHeaders(Map.of());
 
     private final SortedMap<String, String> header;
     private final byte[] body;
@@ -61,12 +61,12 @@ public final class Message {
 
     /** Creates a message without headers. */
     public static Message of(byte[] body) {
-        return new Message(NO_HEADER, body.clone());
+        return new Message(NO_HEADERS, body.clone());
     }
 
     /** Creates a message whose body is this text in UTF-8. */
     public static Message of(String body) {
-        return new Message(NO_HEADER, body.getBytes(StandardCharsets.UTF_8));
+        return new Message(NO_HEADERS, body.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -76,7 +76,7 @@ public final class Message {
      *     control character
      */
     public static Message of(Map<String, String> header, byte[] body) {
-        return new Message(header.isEmpty() ? NO_HEADER : fields(header), body.clone());
+        return new Message(header.isEmpty() ? NO_HEADERS : copyHeaders(header), body.clone());
     }
 
     /** Replaces control characters, which headers must not contain, with spaces. */
@@ -86,7 +86,7 @@ public final class Message {
 
     /** Returns a copy with this header added or replaced. */
     public Message with(String name, String value) {
-        var more = fields(header);
+        var more = copyHeaders(header);
         more.remove(name);
         more.put(name, value);
         return new Message(more, body);
@@ -94,7 +94,7 @@ public final class Message {
 
     /** Returns a copy without this header. */
     public Message without(String name) {
-        var fewer = fields(header);
+        var fewer = copyHeaders(header);
         fewer.remove(name);
         return new Message(fewer, body);
     }
@@ -133,12 +133,12 @@ public final class Message {
     public Message sentIn(CallScope scope) {
         return scope.equals(CallScope.NONE)
                 ? this
-                : new Message(ScopeFields.write(scope, fields(header)), body);
+                : new Message(MessageScopeHeaders.write(scope, copyHeaders(header)), body);
     }
 
     /** The scope of the call that published the message, without a deadline. */
     public CallScope scope() {
-        return ScopeFields.read(header);
+        return MessageScopeHeaders.read(header);
     }
 
     @Override
@@ -146,10 +146,10 @@ public final class Message {
         return header + " and " + body.length + " bytes";
     }
 
-    private static SortedMap<String, String> fields(Map<String, String> header) {
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
-        fields.putAll(header);
-        return fields;
+    private static SortedMap<String, String> copyHeaders(Map<String, String> header) {
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(header);
+        return headers;
     }
 
     private static void check(String name, String value) {

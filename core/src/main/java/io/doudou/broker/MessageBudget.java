@@ -9,22 +9,22 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class MessageBudget {
 
     /** An eighth of the JVM's memory, which leaves enough for processing the messages. */
-    private static final int PART_OF_MEMORY = 8;
+    private static final int HEAP_DIVISOR = 8;
 
-    private static final MessageBudget OF_MEMORY =
-            new MessageBudget(Runtime.getRuntime().maxMemory() / PART_OF_MEMORY);
+    private static final MessageBudget PROCESS_WIDE =
+            new MessageBudget(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
 
     /**
      * The fraction of the budget reserved for receivers with an empty queue, so that slow receivers
      * do not hold up the others.
      */
-    private static final int RESERVED_PART = 8;
+    private static final int RESERVED_DIVISOR = 8;
 
-    private static final int AHEAD_PART = 8;
-    private static final long AHEAD_MIN = 2L * Message.BODY_BYTES_MAX;
+    private static final int PREFETCH_DIVISOR = 8;
+    private static final long PREFETCH_MIN = 2L * Message.BODY_BYTES_MAX;
 
     private final long bytesMax;
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong usedBytes = new AtomicLong();
 
     /** Creates a budget of this size. */
     public MessageBudget(long bytesMax) {
@@ -36,7 +36,7 @@ public final class MessageBudget {
      * transports share it, because they share the heap.
      */
     public static MessageBudget ofMemory() {
-        return OF_MEMORY;
+        return PROCESS_WIDE;
     }
 
     /**
@@ -50,7 +50,7 @@ public final class MessageBudget {
 
     /** The variant for a message that is not decoded yet, given its size. */
     public boolean tryTake(long bytes, boolean isFirst) {
-        if (taken.addAndGet(bytes) <= limit(isFirst)) {
+        if (usedBytes.addAndGet(bytes) <= limit(isFirst)) {
             return true;
         }
         giveBack(bytes);
@@ -63,11 +63,11 @@ public final class MessageBudget {
      * @param isFirst whether the receiver's queue is empty; such a receiver may always fetch
      */
     public boolean hasRoom(boolean isFirst) {
-        return isFirst || taken.get() < limit(false);
+        return isFirst || usedBytes.get() < limit(false);
     }
 
     private long limit(boolean isFirst) {
-        return isFirst ? bytesMax : bytesMax - bytesMax / RESERVED_PART;
+        return isFirst ? bytesMax : bytesMax - bytesMax / RESERVED_DIVISOR;
     }
 
     /**
@@ -75,7 +75,7 @@ public final class MessageBudget {
      * receivers is known: an eighth of the budget, and enough for the largest message.
      */
     public long aheadMax() {
-        return Math.max(AHEAD_MIN, bytesMax / AHEAD_PART);
+        return Math.max(PREFETCH_MIN, bytesMax / PREFETCH_DIVISOR);
     }
 
     /** Counts a message that cannot be refused. */
@@ -85,7 +85,7 @@ public final class MessageBudget {
 
     /** The variant for a message that is not decoded yet, given its size. */
     public void count(long bytes) {
-        taken.addAndGet(bytes);
+        usedBytes.addAndGet(bytes);
     }
 
     /** Releases the memory of a message. */
@@ -95,6 +95,6 @@ public final class MessageBudget {
 
     /** The variant for a message that is not decoded yet, given its size. */
     public void giveBack(long bytes) {
-        taken.addAndGet(-bytes);
+        usedBytes.addAndGet(-bytes);
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 final class MessageQueue {
 
     /** How often a blocked publisher checks whether other queues have released memory. */
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final Optional<String> queue;
     private final int waitingMax;
@@ -44,7 +44,7 @@ final class MessageQueue {
     }
 
     /** Whether a subscription with these terms is a member of the same queue. */
-    boolean isOf(Terms terms) {
+    boolean matches(Terms terms) {
         return queue.isPresent() && queue.equals(terms.queue());
     }
 
@@ -70,7 +70,7 @@ final class MessageQueue {
         var left = Duration.ofNanos(endNanos - ticker.nanos());
         try (var _ = Alarm.after(left, ticker, this::wake)) {
             while (endNanos - ticker.nanos() > 0) {
-                wait(LOOK_AGAIN_MILLIS);
+                wait(POLL_MILLIS);
                 if (tryReserve(message)) {
                     return true;
                 }

@@ -23,7 +23,7 @@ public final class Reception {
     private final Worker worker;
     private final Ticker ticker;
     private Duration pause = RETRY_MIN;
-    private boolean isAway;
+    private boolean isInOutage;
 
     /**
      * Creates a tracker for a topic.
@@ -37,19 +37,19 @@ public final class Reception {
     }
 
     /** Records that no messages can be received for now. */
-    public void failed(Exception why) {
+    public void failed(Exception cause) {
         LOG.log(
-                isAway ? Level.DEBUG : Level.WARNING,
+                isInOutage ? Level.DEBUG : Level.WARNING,
                 "no messages of {0} can be received for now, retrying: {1}",
                 topic,
-                why.getMessage());
-        isAway = true;
-        worker.hindered(String.valueOf(why.getMessage()));
+                cause.getMessage());
+        isInOutage = true;
+        worker.hindered(String.valueOf(cause.getMessage()));
     }
 
     /** Records a failure, and waits before the next attempt, longer each time, up to a second. */
-    public void failedAndPause(Exception why) throws InterruptedException {
-        failed(why);
+    public void failedAndPause(Exception cause) throws InterruptedException {
+        failed(cause);
         var now = pause;
         var twice = pause.multipliedBy(2);
         pause = twice.compareTo(RETRY_MAX) < 0 ? twice : RETRY_MAX;
@@ -58,15 +58,15 @@ public final class Reception {
 
     /** Whether an outage is in progress. */
     public boolean isAway() {
-        return isAway;
+        return isInOutage;
     }
 
     /** Records that messages are received again, or for the first time. */
     public void recovered() {
-        if (isAway) {
+        if (isInOutage) {
             LOG.log(Level.INFO, "messages of {0} are received again", topic);
         }
-        isAway = false;
+        isInOutage = false;
         pause = RETRY_MIN;
         worker.recovered();
     }

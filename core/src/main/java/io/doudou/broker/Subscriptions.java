@@ -46,13 +46,13 @@ public final class Subscriptions<S extends Subscription> implements AutoCloseabl
     }
 
     /** Adds a subscription that has started. */
-    public void add(S begun) {
-        open.add(begun);
+    public void add(S subscription) {
+        open.add(subscription);
     }
 
     /** Removes a subscription that has ended. */
-    public void remove(S ended) {
-        open.remove(ended);
+    public void remove(S subscription) {
+        open.remove(subscription);
     }
 
     /** Returns a view of the open subscriptions. */
@@ -67,11 +67,11 @@ public final class Subscriptions<S extends Subscription> implements AutoCloseabl
     @Override
     public void close() {
         isClosed = true;
-        closeTogether(false);
-        closeTogether(true);
+        closeInParallel(false);
+        closeInParallel(true);
     }
 
-    private void closeTogether(boolean isOfDeadLetters) {
+    private void closeInParallel(boolean isOfDeadLetters) {
         var threads =
                 List.copyOf(open).stream()
                         .filter(each -> DeadLetter.isTopic(each.topic()) == isOfDeadLetters)

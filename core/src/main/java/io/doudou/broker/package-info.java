@@ -4,7 +4,7 @@
  *
  * <p>{@link io.doudou.broker.Broker} is the contract, {@link io.doudou.broker.Terms} are the
  * delivery terms of a subscription, and {@link io.doudou.broker.Courier} is the dispatcher that
- * applies retries and timeouts. Sees {@code call}, {@code codec}, {@code codec.binary}, {@code
+ * applies retries and timeouts. Uses {@code call}, {@code codec}, {@code codec.binary}, {@code
  * fault}, {@code option}, {@code task} and {@code time}. Begin with {@code Broker}.
  */
 @NullMarked

@@ -28,12 +28,12 @@ public record CallScope(
         Map<String, String> metadata) {
 
     public CallScope {
-        metadata = anyCase(metadata);
+        metadata = caseInsensitive(metadata);
     }
 
     /** Header names are case-insensitive, but baggage names must keep their spelling. */
-    private static Map<String, String> anyCase(Map<String, String> metadata) {
-        if (metadata instanceof CalledMetadata) {
+    private static Map<String, String> caseInsensitive(Map<String, String> metadata) {
+        if (metadata instanceof MetadataWithCaller) {
             return metadata;
         }
         if (metadata.isEmpty()) {
@@ -73,9 +73,9 @@ public record CallScope(
                         Duration.ofNanos(Math.max(0, deadlineNanos.getAsLong() - ticker.nanos())));
     }
 
-    /** The time until the deadline, capped at {@code most}. */
-    public Duration remaining(Ticker ticker, Duration most) {
-        return remaining(ticker).filter(left -> left.compareTo(most) < 0).orElse(most);
+    /** The time until the deadline, capped at {@code max}. */
+    public Duration remaining(Ticker ticker, Duration max) {
+        return remaining(ticker).filter(left -> left.compareTo(max) < 0).orElse(max);
     }
 
     /**
@@ -94,7 +94,7 @@ public record CallScope(
 
     /** The authenticated caller; {@link Caller#UNKNOWN} for an anonymous call. */
     public Caller caller() {
-        return CalledMetadata.callerOf(metadata);
+        return MetadataWithCaller.callerOf(metadata);
     }
 
     /** Returns a copy with another caller. */
@@ -102,7 +102,7 @@ public record CallScope(
         if (caller() == other) {
             return this;
         }
-        var called = new CalledMetadata(CalledMetadata.of(metadata), other);
+        var called = new MetadataWithCaller(MetadataWithCaller.of(metadata), other);
         return new CallScope(requestId, deadlineNanos, traceParent, traceState, called);
     }
 

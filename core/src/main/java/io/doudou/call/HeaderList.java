@@ -20,23 +20,23 @@ public class HeaderList {
         "Authorization", "Cookie", "Proxy-Authorization", "Set-Cookie", "X-API-Key"
     };
 
-    private String[] fields;
+    private String[] entries;
     private int length;
 
     /** Creates an empty list. */
     public HeaderList() {
-        this.fields = new String[16];
+        this.entries = new String[16];
     }
 
     /** Creates a list from alternating names and values. */
     protected HeaderList(String... namesAndValues) {
-        this.fields = namesAndValues.clone();
+        this.entries = namesAndValues.clone();
         this.length = namesAndValues.length;
     }
 
     /** Creates a copy with spare capacity. */
     protected HeaderList(HeaderList other) {
-        this.fields = Arrays.copyOf(other.fields, other.length + 4);
+        this.entries = Arrays.copyOf(other.entries, other.length + 4);
         this.length = other.length;
     }
 
@@ -52,11 +52,11 @@ public class HeaderList {
 
     /** Appends a value for {@code name}. */
     public void add(String name, String value) {
-        if (length == fields.length) {
-            fields = Arrays.copyOf(fields, Math.max(8, 2 * length));
+        if (length == entries.length) {
+            entries = Arrays.copyOf(entries, Math.max(8, 2 * length));
         }
-        fields[length++] = name;
-        fields[length++] = value;
+        entries[length++] = name;
+        entries[length++] = value;
     }
 
     /** Replaces all values of {@code name} with {@code value}. */
@@ -69,9 +69,9 @@ public class HeaderList {
     public void remove(String name) {
         var kept = 0;
         for (int i = 0; i < length; i += 2) {
-            if (!fields[i].equalsIgnoreCase(name)) {
-                fields[kept] = fields[i];
-                fields[kept + 1] = fields[i + 1];
+            if (!entries[i].equalsIgnoreCase(name)) {
+                entries[kept] = entries[i];
+                entries[kept + 1] = entries[i + 1];
                 kept += 2;
             }
         }
@@ -85,19 +85,19 @@ public class HeaderList {
 
     /** The name of a header, as it was received. */
     public String name(int index) {
-        return fields[2 * index];
+        return entries[2 * index];
     }
 
     /** The value of a header. */
     public String value(int index) {
-        return fields[2 * index + 1];
+        return entries[2 * index + 1];
     }
 
     /** The first value, or null; an {@code Optional} would cost an allocation in every request. */
     public @Nullable String get(String name) {
         for (int i = 0; i < length; i += 2) {
-            if (fields[i].equalsIgnoreCase(name)) {
-                return fields[i + 1];
+            if (entries[i].equalsIgnoreCase(name)) {
+                return entries[i + 1];
             }
         }
         return null;
@@ -107,8 +107,8 @@ public class HeaderList {
     public List<String> all(String name) {
         var values = new ArrayList<String>(1);
         for (int i = 0; i < length; i += 2) {
-            if (fields[i].equalsIgnoreCase(name)) {
-                values.add(fields[i + 1]);
+            if (entries[i].equalsIgnoreCase(name)) {
+                values.add(entries[i + 1]);
             }
         }
         return values;
@@ -118,7 +118,7 @@ public class HeaderList {
     public Set<String> names() {
         var names = new LinkedHashSet<String>();
         for (int i = 0; i < length; i += 2) {
-            names.add(fields[i].toLowerCase(Locale.ROOT));
+            names.add(entries[i].toLowerCase(Locale.ROOT));
         }
         return names;
     }
@@ -126,10 +126,10 @@ public class HeaderList {
     /** Names and values, without credentials: requests end up in logs. */
     @Override
     public String toString() {
-        var shown = Arrays.copyOf(fields, length);
+        var shown = Arrays.copyOf(entries, length);
         for (int i = 0; i < length; i += 2) {
             for (var secret : SECRETS) {
-                if (secret.equalsIgnoreCase(fields[i])) {
+                if (secret.equalsIgnoreCase(entries[i])) {
                     shown[i + 1] = "***";
                 }
             }

@@ -2,7 +2,7 @@
  * Deadline, request id, trace context and metadata of the current call, in one scoped value that
  * outgoing calls inherit.
  *
- * <p>The framework binds that value for each incoming request, message and run of a job. Sees
+ * <p>The framework binds that value for each incoming request, message and run of a job. Uses
  * {@code fault} and {@code time}. Begin with {@link io.doudou.call.CallScope}.
  */
 @NullMarked

@@ -14,25 +14,25 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class Idle<T> {
 
     /** A power of two, well above the number of processors of most machines. */
-    private static final int PLACES = 64;
+    private static final int SLOTS = 64;
 
-    private final AtomicReferenceArray<@Nullable T> places = new AtomicReferenceArray<>(PLACES);
+    private final AtomicReferenceArray<@Nullable T> slots = new AtomicReferenceArray<>(SLOTS);
 
     /** Creates an empty pool. */
     public Idle() {}
 
     /** Takes an object for exclusive use; returns null if none is available. */
     public @Nullable T take() {
-        int place = place();
-        return places.getOpaque(place) == null ? null : places.getAndSet(place, null);
+        int slot = slot();
+        return slots.getOpaque(slot) == null ? null : slots.getAndSet(slot, null);
     }
 
     /** Returns an object to the pool. */
     public void put(T object) {
-        places.setRelease(place(), object);
+        slots.setRelease(slot(), object);
     }
 
-    private static int place() {
-        return (int) Thread.currentThread().threadId() & (PLACES - 1);
+    private static int slot() {
+        return (int) Thread.currentThread().threadId() & (SLOTS - 1);
     }
 }

@@ -25,7 +25,7 @@ public final class JsonFields {
     private final long required;
 
     /** Unknown names that are ignored; null ignores all. */
-    private final @Nullable Set<String> others;
+    private final @Nullable Set<String> ignoredNames;
 
     /** The members that hold the value of a {@code oneof}, by each accepted name. */
     private final Map<String, Case> cases;
@@ -39,18 +39,21 @@ public final class JsonFields {
     private final Count count;
 
     private JsonFields(
-            List<Field> fields, @Nullable Set<String> others, Map<String, Case> cases, Rest rest) {
-        this(fields, others, cases, rest, Count.ANY);
+            List<Field> fields,
+            @Nullable Set<String> ignoredNames,
+            Map<String, Case> cases,
+            Rest rest) {
+        this(fields, ignoredNames, cases, rest, Count.ANY);
     }
 
     private JsonFields(
             List<Field> fields,
-            @Nullable Set<String> others,
+            @Nullable Set<String> ignoredNames,
             Map<String, Case> cases,
             Rest rest,
             Count count) {
         this.count = count;
-        this.others = others;
+        this.ignoredNames = ignoredNames;
         this.rest = rest;
         this.cases = cases;
         cases.values().forEach(each -> oneofs.set(each.field()));
@@ -104,7 +107,7 @@ public final class JsonFields {
         }
         var more = new ArrayList<>(List.of(fields));
         more.add(more.removeLast().with(new XmlForm(name, elements, isAttribute)));
-        return new JsonFields(more, others, cases, rest);
+        return new JsonFields(more, ignoredNames, cases, rest);
     }
 
     /**
@@ -116,7 +119,7 @@ public final class JsonFields {
     public JsonFields rest(String name, String... skipped) {
         var more = new ArrayList<>(List.of(fields));
         more.add(new Field(name, List.of(), false));
-        return new JsonFields(more, others, cases, new Rest(fields.length, Set.of(skipped)));
+        return new JsonFields(more, ignoredNames, cases, new Rest(fields.length, Set.of(skipped)));
     }
 
     /**
@@ -140,21 +143,22 @@ public final class JsonFields {
             }
             more.put(name, new Case(fields.length - 1, tag));
         }
-        return new JsonFields(List.of(fields), others, Map.copyOf(more), rest);
+        return new JsonFields(List.of(fields), ignoredNames, Map.copyOf(more), rest);
     }
 
     /**
      * Returns a copy that reports unknown members as problems, unless they are read elsewhere.
      *
-     * @param others names that are read elsewhere, such as the discriminator of a sealed interface
+     * @param ignoredNames names that are read elsewhere, such as the discriminator of a sealed
+     *     interface
      */
-    public JsonFields closed(String... others) {
-        return new JsonFields(List.of(fields), Set.of(others), cases, rest);
+    public JsonFields closed(String... ignoredNames) {
+        return new JsonFields(List.of(fields), Set.of(ignoredNames), cases, rest);
     }
 
     /** Returns a copy that limits the number of members. Call this last. */
     public JsonFields counted(int min, int max) {
-        return new JsonFields(List.of(fields), others, cases, rest, new Count(min, max));
+        return new JsonFields(List.of(fields), ignoredNames, cases, rest, new Count(min, max));
     }
 
     /** How many members an object may have. */
@@ -164,7 +168,7 @@ public final class JsonFields {
 
     /** Whether an unknown name is a problem. */
     boolean refuses(String name) {
-        return others != null && !others.contains(name);
+        return ignoredNames != null && !ignoredNames.contains(name);
     }
 
     /** Whether an unknown member belongs in the catch-all map. */
@@ -233,7 +237,7 @@ public final class JsonFields {
     private JsonFields plus(Field field) {
         var more = new ArrayList<>(List.of(fields));
         more.add(field);
-        return new JsonFields(more, others, cases, rest);
+        return new JsonFields(more, ignoredNames, cases, rest);
     }
 
     private static long requiredBits(List<Field> fields) {
@@ -272,7 +276,7 @@ public final class JsonFields {
             return members >= min && members <= max;
         }
 
-        String words() {
+        String description() {
             var number =
                     max == Integer.MAX_VALUE
                             ? "at least " + min

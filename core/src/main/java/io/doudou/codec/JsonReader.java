@@ -55,13 +55,13 @@ public abstract class JsonReader {
      */
     public static <T extends @Nullable Object> T read(
             byte[] json, String name, JsonCodec<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec::read, problems, true, Values.of(codec));
+        return JsonTextReader.read(json, name, codec::read, problems, true, CoercionMode.of(codec));
     }
 
     /** Reads a whole document with only the reading half of a codec. */
     public static <T extends @Nullable Object> T read(
             byte[] json, String name, JsonCodec.Read<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec, problems, true, Values.EXACT);
+        return JsonTextReader.read(json, name, codec, problems, true, CoercionMode.EXACT);
     }
 
     /**
@@ -71,7 +71,7 @@ public abstract class JsonReader {
      */
     public static <T extends @Nullable Object> T readTexts(
             byte[] json, String name, JsonCodec<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec::read, problems, true, Values.TEXTS);
+        return JsonTextReader.read(json, name, codec::read, problems, true, CoercionMode.TEXTS);
     }
 
     /**
@@ -82,7 +82,8 @@ public abstract class JsonReader {
      */
     public static <T extends @Nullable Object> T readAnswer(
             byte[] json, JsonCodec<T> codec, Problems problems) {
-        return JsonTextReader.read(json, "answer", codec::read, problems, false, Values.of(codec));
+        return JsonTextReader.read(
+                json, "answer", codec::read, problems, false, CoercionMode.of(codec));
     }
 
     /** Consumes a {@code null} if one is next; in a form or XML also a blank or missing value. */
@@ -166,7 +167,7 @@ public abstract class JsonReader {
      * @param rule the end of a sentence that begins with the path: "must be a Cat or a Dog"
      * @return null after a problem
      */
-    public <T> @Nullable T fitting(String rule, List<JsonCodec.Read<? extends T>> ways) {
+    public <T> @Nullable T fitting(String rule, List<JsonCodec.Read<? extends T>> alternatives) {
         throw new UnsupportedOperationException(
                 "only JSON supports objects without a discriminator");
     }

@@ -47,12 +47,12 @@ final class JsonText {
     /** Two digits at a time, from the last to the first. */
     private static int writeDigits(int value, byte[] out, int at) {
         int end = at + digits(value);
-        int place = end;
+        int position = end;
         int rest = value;
         while (rest >= 100) {
             int quotient = rest / 100;
-            place -= 2;
-            PAIRS.set(out, place, DIGITS[rest - quotient * 100]);
+            position -= 2;
+            PAIRS.set(out, position, DIGITS[rest - quotient * 100]);
             rest = quotient;
         }
         if (rest >= 10) {
@@ -92,16 +92,16 @@ final class JsonText {
                 return writeCodePoint(REPLACEMENT, out, at);
             }
             out[end++] = (byte) (0xE0 | (point >> 12));
-            out[end++] = tail(point >> 6);
+            out[end++] = continuationByte(point >> 6);
         } else {
             out[end++] = (byte) (0xF0 | (point >> 18));
-            out[end++] = tail(point >> 12);
-            out[end++] = tail(point >> 6);
+            out[end++] = continuationByte(point >> 12);
+            out[end++] = continuationByte(point >> 6);
         }
-        return writeByte(tail(point), out, end);
+        return writeByte(continuationByte(point), out, end);
     }
 
-    private static byte tail(int bits) {
+    private static byte continuationByte(int bits) {
         return (byte) (0x80 | (bits & 0x3F));
     }
 

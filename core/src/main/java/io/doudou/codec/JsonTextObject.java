@@ -22,14 +22,14 @@ final class JsonTextObject extends JsonObject {
     /** One bit for each of the first 64 fields; {@code beyond} tracks any others. */
     private long seen;
 
-    private final @Nullable BitSet beyond;
+    private final @Nullable BitSet seenOverflow;
     private boolean ended;
 
     /** The number of members that match no field. */
-    private int others;
+    private int unknownMembers;
 
     /** Whether a form or XML has no further members. */
-    private boolean isOver;
+    private boolean isExhausted;
 
     /** The name of the member that has the value of a {@code oneof}, by the field's index. */
     private final Map<Integer, String> chosen;
@@ -38,7 +38,7 @@ final class JsonTextObject extends JsonObject {
      * Most writers keep the order of the fields, so the next one is usually known before it is
      * read.
      */
-    private int guess;
+    private int expectedIndex;
 
     JsonTextObject(JsonTextReader reader, Tokens tokens, JsonFields fields, int start) {
         this.reader = reader;
@@ -46,7 +46,7 @@ final class JsonTextObject extends JsonObject {
         this.fields = fields;
         this.start = start;
         this.chosen = fields.hasCases() ? new HashMap<>() : Map.of();
-        this.beyond = fields.size() > Long.SIZE ? new BitSet() : null;
+        this.seenOverflow = fields.size() > Long.SIZE ? new BitSet() : null;
     }
 
     @Override
@@ -55,11 +55,11 @@ final class JsonTextObject extends JsonObject {
             int index = reader.isOfTexts() ? nextOfTexts() : nextIndex();
             if (index == END) {
                 end();
-            } else if (isOver) {
+            } else if (isExhausted) {
                 return index;
             } else if (index == UNKNOWN || index == fields.restIndex()) {
                 var ofOneof = fields.caseIn(tokens.name());
-                others++;
+                unknownMembers++;
                 if (ofOneof == null && fields.isInRest(tokens.name())) {
                     tokens.next();
                     return fields.restIndex();
@@ -73,9 +73,9 @@ final class JsonTextObject extends JsonObject {
                 if (choose(index, "")) {
                     return index;
                 }
-            } else if (see(index) || reader.isTolerant()) {
+            } else if (markSeen(index) || reader.isTolerant()) {
                 tokens.next();
-                guess = index + 1;
+                expectedIndex = index + 1;
                 return index;
             } else {
                 reader.problem("must not appear twice in the object");
@@ -104,18 +104,18 @@ final class JsonTextObject extends JsonObject {
 
     /** An object that has no members. */
     JsonTextObject empty() {
-        isOver = true;
+        isExhausted = true;
         return this;
     }
 
     /** After the present members, visits the missing ones, whose lists are read as empty. */
     private int nextOfTexts() {
         reader.member("");
-        int index = isOver ? END : nextIndex();
-        isOver |= index == END;
-        for (int i = 0; isOver && i < fields.size(); i++) {
+        int index = isExhausted ? END : nextIndex();
+        isExhausted |= index == END;
+        for (int i = 0; isExhausted && i < fields.size(); i++) {
             if (fields.get(i).isRequired() && !isSeen(i)) {
-                see(i);
+                markSeen(i);
                 reader.member(fields.get(i).name());
                 return i;
             }
@@ -124,9 +124,9 @@ final class JsonTextObject extends JsonObject {
     }
 
     private int nextIndex() {
-        if (guess < fields.size()) {
-            if (tokens.nextIs(fields.get(guess).serialized())) {
-                return guess;
+        if (expectedIndex < fields.size()) {
+            if (tokens.nextIs(fields.get(expectedIndex).serialized())) {
+                return expectedIndex;
             }
             var ends = tokens.current() == JsonToken.END_OBJECT;
             return ends ? END : indexOf(tokens.name());
@@ -141,10 +141,10 @@ final class JsonTextObject extends JsonObject {
     }
 
     /** Marks a field as seen; returns whether this is its first occurrence. */
-    private boolean see(int index) {
-        if (index >= Long.SIZE && beyond != null) {
-            var first = !beyond.get(index);
-            beyond.set(index);
+    private boolean markSeen(int index) {
+        if (index >= Long.SIZE && seenOverflow != null) {
+            var first = !seenOverflow.get(index);
+            seenOverflow.set(index);
             return first;
         }
         var first = (seen & (1L << index)) == 0;
@@ -153,8 +153,8 @@ final class JsonTextObject extends JsonObject {
     }
 
     private boolean isSeen(int index) {
-        if (index >= Long.SIZE && beyond != null) {
-            return beyond.get(index);
+        if (index >= Long.SIZE && seenOverflow != null) {
+            return seenOverflow.get(index);
         }
         return (seen & (1L << index)) != 0;
     }
@@ -168,11 +168,11 @@ final class JsonTextObject extends JsonObject {
      */
     private boolean choose(int index, String tag) {
         var name = tokens.name();
-        guess = index + 1;
+        expectedIndex = index + 1;
         if (tokens.next() == JsonToken.VALUE_NULL) {
             return false;
         }
-        see(index);
+        markSeen(index);
         var other = chosen.putIfAbsent(index, name);
         if (other == null || (reader.isTolerant() && other.equals(name))) {
             reader.choose(tag);
@@ -207,14 +207,16 @@ final class JsonTextObject extends JsonObject {
         if (fields.count() != JsonFields.Count.ANY
                 && reader.checksConstraints()
                 && !fields.count().allows(members())) {
-            reader.problem("must have " + fields.count().words());
+            reader.problem("must have " + fields.count().description());
         }
         // The next check is about this object.
         reader.valueBeganAt(start);
     }
 
     private int members() {
-        return others + Long.bitCount(seen) + (beyond == null ? 0 : beyond.cardinality());
+        return unknownMembers
+                + Long.bitCount(seen)
+                + (seenOverflow == null ? 0 : seenOverflow.cardinality());
     }
 
     private void noteMissing() {

@@ -24,13 +24,13 @@ final class JsonTextReader extends JsonReader {
     private final Problems problems;
 
     /** Whether constraints are checked: false for responses. */
-    private final boolean limited;
+    private final boolean checksConstraints;
 
-    private final Values values;
+    private final CoercionMode values;
     private final boolean tolerant;
 
     /** The remaining budget for input that is read twice to find out its type. */
-    private final Effort effort;
+    private final RereadBudget rereadBudget;
 
     /** The number of skipped members and unknown constants. */
     private int unknown;
@@ -65,16 +65,16 @@ final class JsonTextReader extends JsonReader {
             Tokens tokens,
             String name,
             Problems problems,
-            boolean limited,
-            Values values,
-            Effort effort) {
-        this.effort = effort;
+            boolean checksConstraints,
+            CoercionMode values,
+            RereadBudget rereadBudget) {
+        this.rereadBudget = rereadBudget;
         this.tokens = tokens;
         this.name = name;
         this.problems = problems;
-        this.limited = limited;
+        this.checksConstraints = checksConstraints;
         this.values = values;
-        this.tolerant = values == Values.TOLERANT;
+        this.tolerant = values == CoercionMode.TOLERANT;
     }
 
     /** See {@link JsonReader#read}. */
@@ -83,12 +83,14 @@ final class JsonTextReader extends JsonReader {
             String name,
             JsonCodec.Read<T> codec,
             Problems problems,
-            boolean limited,
-            Values values) {
+            boolean checksConstraints,
+            CoercionMode values) {
         try (var tokens = Tokens.of(json)) {
             tokens.next();
-            var effort = new Effort(json.length);
-            var reader = new JsonTextReader(tokens, name, problems, limited, values, effort);
+            var rereadBudget = new RereadBudget(json.length);
+            var reader =
+                    new JsonTextReader(
+                            tokens, name, problems, checksConstraints, values, rereadBudget);
             var value = codec.read(reader);
             if (!tokens.ends()) {
                 throw new NotJson("must be one JSON value, but has trailing data");
@@ -96,7 +98,7 @@ final class JsonTextReader extends JsonReader {
             return value;
         } catch (NotJson failure) {
             problems.add(name, failure.getMessage());
-            return standIn();
+            return placeholder();
         }
     }
 
@@ -111,14 +113,14 @@ final class JsonTextReader extends JsonReader {
     /** In forms and XML, an empty string means absent. */
     private boolean isNone() {
         return tokens.current() == JsonToken.VALUE_NULL
-                || (values == Values.TEXTS && (!absent.isEmpty() || isEmptyText()));
+                || (values == CoercionMode.TEXTS && (!absent.isEmpty() || isEmptyText()));
     }
 
     @Override
     public void refuseNull() {
         before = problems.count();
         check(tokens.current() != JsonToken.VALUE_NULL, "must not be null");
-        isEmptyKept = values == Values.TEXTS;
+        isEmptyKept = values == CoercionMode.TEXTS;
     }
 
     @Override
@@ -136,10 +138,10 @@ final class JsonTextReader extends JsonReader {
         if (tokens.current() != JsonToken.VALUE_STRING) {
             boolean isPlain =
                     tokens.current().isScalarValue() && tokens.current() != JsonToken.VALUE_NULL;
-            return tolerant && isPlain ? tokens.text() : wrong("a text", "");
+            return tolerant && isPlain ? tokens.text() : mismatch("a text", "");
         }
         var text = tokens.text();
-        return isText(text) ? text : wrong("a text of whole Unicode characters", "");
+        return isWellFormed(text) ? text : mismatch("a text of whole Unicode characters", "");
     }
 
     @Override
@@ -148,7 +150,10 @@ final class JsonTextReader extends JsonReader {
         return switch (tokens.current()) {
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
-            default -> values == Values.EXACT ? wrong("true or false", false) : looseBoolean();
+            default ->
+                    values == CoercionMode.EXACT
+                            ? mismatch("true or false", false)
+                            : looseBoolean();
         };
     }
 
@@ -158,7 +163,7 @@ final class JsonTextReader extends JsonReader {
             return !text.equals("0");
         }
         return text.equalsIgnoreCase("true")
-                || (!text.equalsIgnoreCase("false") && wrong("true or false", false));
+                || (!text.equalsIgnoreCase("false") && mismatch("true or false", false));
     }
 
     @Override
@@ -169,22 +174,22 @@ final class JsonTextReader extends JsonReader {
 
     @Override
     public byte byteValue() {
-        return (byte) whole(Byte.MIN_VALUE, Byte.MAX_VALUE, Scalar.BYTE);
+        return (byte) integer(Byte.MIN_VALUE, Byte.MAX_VALUE, Scalar.BYTE);
     }
 
     @Override
     public short shortValue() {
-        return (short) whole(Short.MIN_VALUE, Short.MAX_VALUE, Scalar.SHORT);
+        return (short) integer(Short.MIN_VALUE, Short.MAX_VALUE, Scalar.SHORT);
     }
 
     @Override
     public int intValue() {
-        return (int) whole(Integer.MIN_VALUE, Integer.MAX_VALUE, Scalar.INT);
+        return (int) integer(Integer.MIN_VALUE, Integer.MAX_VALUE, Scalar.INT);
     }
 
     @Override
     public long longValue() {
-        return whole(Long.MIN_VALUE, Long.MAX_VALUE, Scalar.LONG);
+        return integer(Long.MIN_VALUE, Long.MAX_VALUE, Scalar.LONG);
     }
 
     @Override
@@ -195,34 +200,34 @@ final class JsonTextReader extends JsonReader {
     @Override
     public float floatValue() {
         var value = number() && isFloating() ? Float.parseFloat(tokens.text()) : Float.NaN;
-        return Float.isFinite(value) ? value : wrongNumber(Scalar.FLOAT, 0f);
+        return Float.isFinite(value) ? value : numberMismatch(Scalar.FLOAT, 0f);
     }
 
     @Override
     public double doubleValue() {
         var value = number() && isFloating() ? Double.parseDouble(tokens.text()) : Double.NaN;
-        return Double.isFinite(value) ? value : wrongNumber(Scalar.DOUBLE, 0d);
+        return Double.isFinite(value) ? value : numberMismatch(Scalar.DOUBLE, 0d);
     }
 
     @Override
     public char charValue() {
         before = problems.count();
         var text = tokens.current() == JsonToken.VALUE_STRING ? tokens.text() : "";
-        return text.length() == 1 && isText(text)
+        return text.length() == 1 && isWellFormed(text)
                 ? text.charAt(0)
-                : wrong(Scalar.CHAR.rule(), '\0');
+                : mismatch(Scalar.CHAR.rule(), '\0');
     }
 
     @Override
     public BigDecimal decimal() {
         var value = number() ? Numbers.decimal(tokens.text().strip()) : null;
-        return value != null ? value : wrongNumber(Scalar.DECIMAL, BigDecimal.ZERO);
+        return value != null ? value : numberMismatch(Scalar.DECIMAL, BigDecimal.ZERO);
     }
 
     @Override
     public BigInteger bigInteger() {
         var value = number() ? Numbers.bigInteger(tokens.text()) : null;
-        return value != null ? value : wrongNumber(Scalar.BIG_INTEGER, BigInteger.ZERO);
+        return value != null ? value : numberMismatch(Scalar.BIG_INTEGER, BigInteger.ZERO);
     }
 
     @Override
@@ -232,17 +237,17 @@ final class JsonTextReader extends JsonReader {
             return scalar.parse("");
         }
         if (tokens.current() != JsonToken.VALUE_STRING) {
-            return wrong(scalar.rule(), JsonTextReader.<T>standIn());
+            return mismatch(scalar.rule(), JsonTextReader.<T>placeholder());
         }
         try {
             return scalar.parse(tokens.text());
         } catch (IllegalArgumentException refused) {
-            if (!limited && scalar.isEnum()) {
+            if (!checksConstraints && scalar.isEnum()) {
                 isUnknownConstant = true;
                 unknown++;
-                return standIn();
+                return placeholder();
             }
-            return wrong(scalar.rule(), JsonTextReader.<T>standIn());
+            return mismatch(scalar.rule(), JsonTextReader.<T>placeholder());
         }
     }
 
@@ -269,10 +274,10 @@ final class JsonTextReader extends JsonReader {
                     problem("must not appear twice in the list");
                 }
             }
-        } else if (values == Values.TEXTS) {
+        } else if (values == CoercionMode.TEXTS) {
             addTexts(element, elements, false);
         } else if (tokens.current() != JsonToken.VALUE_NULL) {
-            wrong("a list", elements);
+            mismatch("a list", elements);
         }
         before = start;
         return elements;
@@ -335,7 +340,7 @@ final class JsonTextReader extends JsonReader {
     private JsonTextReader readPart(byte[] json, String path, Problems found) {
         var part = Tokens.of(json);
         part.next();
-        return new JsonTextReader(part, path, found, limited, values, effort);
+        return new JsonTextReader(part, path, found, checksConstraints, values, rereadBudget);
     }
 
     @Override
@@ -348,17 +353,17 @@ final class JsonTextReader extends JsonReader {
                 if (!tolerant && map.containsKey(key)) {
                     problem("must not appear twice in the object");
                     tokens.skip();
-                } else if (isText(key)) {
+                } else if (isWellFormed(key)) {
                     var next = next(value);
                     if (!isUnknownConstant(next)) {
                         map.put(key, next);
                     }
                 } else {
-                    wrong("named by whole Unicode characters", map);
+                    mismatch("named by whole Unicode characters", map);
                 }
             }
         } else if (!isNone()) {
-            wrong("an object", map);
+            mismatch("an object", map);
         }
         before = start;
         return map;
@@ -380,25 +385,27 @@ final class JsonTextReader extends JsonReader {
     }
 
     @Override
-    public <T> @Nullable T fitting(String rule, List<JsonCodec.Read<? extends T>> ways) {
+    public <T> @Nullable T fitting(String rule, List<JsonCodec.Read<? extends T>> alternatives) {
         before = problems.count();
         if (!absent.isEmpty()) {
-            return wrong(rule, null);
+            return mismatch(rule, null);
         }
         var path = tokens.path(name);
         var json = tokens.part();
         var reasons = new ArrayList<String>();
         @Nullable T best = null;
         int fewest = Integer.MAX_VALUE;
-        for (var way : ways) {
+        for (var alternative : alternatives) {
             if (!allows(json)) {
                 return null;
             }
             var found = new Problems();
             try (var part = Tokens.of(json)) {
                 part.next();
-                var reader = new JsonTextReader(part, path, found, limited, values, effort);
-                var value = way.read(reader);
+                var reader =
+                        new JsonTextReader(
+                                part, path, found, checksConstraints, values, rereadBudget);
+                var value = alternative.read(reader);
                 if (found.count() > 0) {
                     var first = found.list().getFirst();
                     reasons.add(first.name() + " " + first.detail());
@@ -418,7 +425,7 @@ final class JsonTextReader extends JsonReader {
 
     /** Whether the budget allows re-reading a part; records a problem if not. */
     private boolean allows(byte[] part) {
-        boolean isAllowed = effort.allows(part.length);
+        boolean isAllowed = rereadBudget.allows(part.length);
         if (!isAllowed) {
             problem("has too many nested objects without a discriminator");
         }
@@ -434,7 +441,7 @@ final class JsonTextReader extends JsonReader {
             case VALUE_TRUE, VALUE_FALSE -> booleanValue();
             case VALUE_NUMBER_INT -> tokens.fitsLong() ? (Object) longValue() : bigInteger();
             case VALUE_NUMBER_FLOAT -> decimal();
-            default -> wrong("a value", "");
+            default -> mismatch("a value", "");
         };
     }
 
@@ -459,12 +466,12 @@ final class JsonTextReader extends JsonReader {
             chosen = "";
             return new JsonTextCase(this, start);
         }
-        if (values == Values.TEXTS && absent.isEmpty() && isNone()) {
+        if (values == CoercionMode.TEXTS && absent.isEmpty() && isNone()) {
             return new JsonTextObject(this, tokens, fields, start).empty();
         }
         return tokens.current() == JsonToken.START_OBJECT
                 ? new JsonTextObject(this, tokens, fields, start)
-                : wrong(
+                : mismatch(
                         "an object",
                         new JsonTextObject(this, tokens, JsonFields.none(), start).ended());
     }
@@ -476,12 +483,12 @@ final class JsonTextReader extends JsonReader {
             return chosen;
         }
         if (tokens.current() != JsonToken.START_OBJECT) {
-            return wrong("an object", "");
+            return mismatch("an object", "");
         }
         var found = tokens.findText(name);
         return found != null && !found.isEmpty()
                 ? found
-                : wrong("an object with the text \"" + name + "\"", "");
+                : mismatch("an object with the text \"" + name + "\"", "");
     }
 
     @Override
@@ -492,7 +499,7 @@ final class JsonTextReader extends JsonReader {
 
     @Override
     public void check(boolean holds, String rule) {
-        if (!holds && limited && problems.count() == before) {
+        if (!holds && checksConstraints && problems.count() == before) {
             problem(rule);
             // The next check of the same value counts, too.
             before = problems.count();
@@ -511,7 +518,7 @@ final class JsonTextReader extends JsonReader {
     }
 
     boolean isOfTexts() {
-        return values == Values.TEXTS;
+        return values == CoercionMode.TEXTS;
     }
 
     /** Sets the {@code oneof} case of the next value; empty to use its discriminator. */
@@ -526,7 +533,7 @@ final class JsonTextReader extends JsonReader {
 
     /** False for responses. */
     boolean checksConstraints() {
-        return limited;
+        return checksConstraints;
     }
 
     boolean isTolerant() {
@@ -544,7 +551,7 @@ final class JsonTextReader extends JsonReader {
 
     /** Reports a forbidden unknown member, except in responses: a newer service may send more. */
     void unknownMember() {
-        if (limited) {
+        if (checksConstraints) {
             problem("is not known");
         }
     }
@@ -554,20 +561,20 @@ final class JsonTextReader extends JsonReader {
         problems.add(tokens.path(name) + "." + field, "is required");
     }
 
-    private long whole(long min, long max, Scalar<?> type) {
+    private long integer(long min, long max, Scalar<?> type) {
         if (!number()) {
-            return wrongNumber(type, 0L);
+            return numberMismatch(type, 0L);
         }
         if (tokens.current() == JsonToken.VALUE_NUMBER_INT && tokens.fitsLong()) {
             long value = tokens.longValue();
-            return value >= min && value <= max ? value : wrong(type.rule(), 0L);
+            return value >= min && value <= max ? value : mismatch(type.rule(), 0L);
         }
         var exact = tolerant ? truncated() : Numbers.bigInteger(tokens.text());
         if (exact == null || exact.bitLength() >= Long.SIZE) {
-            return wrong(type.rule(), 0L);
+            return mismatch(type.rule(), 0L);
         }
         long value = exact.longValue();
-        return value >= min && value <= max ? value : wrong(type.rule(), 0L);
+        return value >= min && value <= max ? value : mismatch(type.rule(), 0L);
     }
 
     /** Whether a string holds a plain number, without the extra forms that Java accepts. */
@@ -587,31 +594,31 @@ final class JsonTextReader extends JsonReader {
         before = problems.count();
         boolean isNumber =
                 tokens.current().isNumeric()
-                        || ((isQuoted || values != Values.EXACT)
+                        || ((isQuoted || values != CoercionMode.EXACT)
                                 && tokens.current() == JsonToken.VALUE_STRING);
         isQuoted = false;
         return isNumber && tokens.textLength() <= NUMBER_CHARS_MAX;
     }
 
-    private <T extends @Nullable Object> T wrongNumber(Scalar<?> type, T standIn) {
-        boolean isText = tokens.current() == JsonToken.VALUE_STRING && values != Values.TEXTS;
-        return wrong(type.rule() + (isText ? ", without quotation marks" : ""), standIn);
+    private <T extends @Nullable Object> T numberMismatch(Scalar<?> type, T placeholder) {
+        boolean isText = tokens.current() == JsonToken.VALUE_STRING && values != CoercionMode.TEXTS;
+        return mismatch(type.rule() + (isText ? ", without quotation marks" : ""), placeholder);
     }
 
     /** Records a problem with the expected type, and skips the value. */
-    private <T extends @Nullable Object> T wrong(String wanted, T standIn) {
+    private <T extends @Nullable Object> T mismatch(String expected, T placeholder) {
         if (!absent.isEmpty()) {
             problem("is required");
-            return standIn;
+            return placeholder;
         }
         var isNull = tokens.current() == JsonToken.VALUE_NULL;
-        problem(isNull ? "must not be null" : "must be " + wanted);
+        problem(isNull ? "must not be null" : "must be " + expected);
         tokens.skip();
-        return standIn;
+        return placeholder;
     }
 
     /** Whether the string has no unpaired surrogates, which UTF-8 cannot encode. */
-    private static boolean isText(String text) {
+    private static boolean isWellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
@@ -628,19 +635,19 @@ final class JsonTextReader extends JsonReader {
 
     /** Null: the placeholder after a problem, or an unknown enum constant in a response. */
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
-    private static <T extends @Nullable Object> T standIn() {
+    private static <T extends @Nullable Object> T placeholder() {
         return null;
     }
 
     /** Counts the bytes that are read twice, as those of objects without a discriminator are. */
-    private static final class Effort {
+    private static final class RereadBudget {
 
         private static final long BYTES_MIN = 1 << 20;
         private static final int DOCUMENTS_MAX = 64;
 
         private long left;
 
-        Effort(int documentBytes) {
+        RereadBudget(int documentBytes) {
             this.left = Math.max(BYTES_MIN, (long) DOCUMENTS_MAX * documentBytes);
         }
 

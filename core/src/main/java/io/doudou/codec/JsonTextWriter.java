@@ -16,13 +16,13 @@ import java.util.Map;
 final class JsonTextWriter extends JsonWriter {
 
     /** Enough for most responses; a longer one doubles it. */
-    private static final int FIRST_BYTES = 1024;
+    private static final int INITIAL_BYTES = 1024;
 
     /** A pool of writers, so that their buffers are reused. */
-    private static final Idle<JsonTextWriter> IDLE = new Idle<>();
+    private static final Idle<JsonTextWriter> POOL = new Idle<>();
 
     /** A writer that has grown beyond this is not kept. */
-    private static final int IDLE_BYTES_MAX = 1 << 16;
+    private static final int POOLED_BYTES_MAX = 1 << 16;
 
     /** The longest array that every JVM can create. */
     private static final int BYTES_MAX = Integer.MAX_VALUE - 8;
@@ -31,28 +31,28 @@ final class JsonTextWriter extends JsonWriter {
     private static final TextConstant TRUE = TextConstant.of("true");
     private static final TextConstant FALSE = TextConstant.of("false");
 
-    private byte[] bytes = new byte[FIRST_BYTES];
+    private byte[] bytes = new byte[INITIAL_BYTES];
     private int end;
     private int depth;
 
     /** Whether a value precedes in the same list or object. */
-    private boolean follows;
+    private boolean needsComma;
 
     private JsonTextWriter() {}
 
     /** Takes a writer from the pool, or creates one. */
     static JsonTextWriter begin() {
-        var idle = IDLE.take();
-        return idle == null ? new JsonTextWriter() : idle;
+        var pooled = POOL.take();
+        return pooled == null ? new JsonTextWriter() : pooled;
     }
 
     /** The document; the writer cannot be used after it. */
     byte[] finish() {
         var json = Arrays.copyOf(bytes, end);
-        if (bytes.length <= IDLE_BYTES_MAX) {
+        if (bytes.length <= POOLED_BYTES_MAX) {
             end = 0;
-            follows = false;
-            IDLE.put(this);
+            needsComma = false;
+            POOL.put(this);
         }
         return json;
     }
@@ -80,10 +80,10 @@ final class JsonTextWriter extends JsonWriter {
     @Override
     public void name(JsonFields fields, int index) {
         var field = fields.get(index);
-        var start = follows ? field.later() : field.first();
+        var start = needsComma ? field.later() : field.first();
         ensure(start.length() + TextConstant.SPILL_MAX);
         end = start.write(bytes, end);
-        follows = false;
+        needsComma = false;
     }
 
     @Override
@@ -91,7 +91,7 @@ final class JsonTextWriter extends JsonWriter {
         value(name);
         ensure(1);
         bytes[end++] = ':';
-        follows = false;
+        needsComma = false;
     }
 
     @Override
@@ -187,7 +187,7 @@ final class JsonTextWriter extends JsonWriter {
 
     @Override
     public void text(byte[] utf8, int from, int to) {
-        if (Utf8.firstWrongByte(utf8, from, to) >= 0) {
+        if (Utf8.firstInvalidByte(utf8, from, to) >= 0) {
             throw new IllegalArgumentException("a text is not UTF-8");
         }
         separate(to - from + 2);
@@ -263,14 +263,14 @@ final class JsonTextWriter extends JsonWriter {
         }
         separate(1);
         bytes[end++] = (byte) bracket;
-        follows = false;
+        needsComma = false;
     }
 
     private void close(char bracket) {
         depth--;
         ensure(1);
         bytes[end++] = (byte) bracket;
-        follows = true;
+        needsComma = true;
     }
 
     private void constant(TextConstant text) {
@@ -287,10 +287,10 @@ final class JsonTextWriter extends JsonWriter {
     /** Writes a comma before a value if necessary, and makes space for the value. */
     private void separate(int count) {
         ensure(count + 1);
-        if (follows) {
+        if (needsComma) {
             bytes[end++] = ',';
         }
-        follows = true;
+        needsComma = true;
     }
 
     /** Writes any characters, and leaves space for one byte more. */

@@ -61,11 +61,11 @@ final class Tokens implements AutoCloseable {
 
     /** Opens a document, positioned before the first token. */
     static Tokens of(byte[] json) {
-        int wrong = Utf8.firstWrongByte(json);
+        int wrong = Utf8.firstInvalidByte(json);
         if (wrong >= 0) {
             throw new NotJson("must be UTF-8, but is not at byte " + wrong);
         }
-        var text = withoutMark(json);
+        var text = withoutBom(json);
         // The parser would mistake these for UTF-16 or UTF-32.
         if (text.length > 1 && (text[0] <= 0 || text[1] == 0)) {
             throw new NotJson("must be JSON in UTF-8");
@@ -74,7 +74,7 @@ final class Tokens implements AutoCloseable {
     }
 
     /** Strips a byte order mark, which editors and scripts on Windows write. */
-    private static byte[] withoutMark(byte[] json) {
+    private static byte[] withoutBom(byte[] json) {
         return json.length >= 3
                         && json[0] == (byte) 0xEF
                         && json[1] == (byte) 0xBB

@@ -17,12 +17,12 @@ final class Utf8 {
     private Utf8() {}
 
     /** The index of the first byte at which {@code text} stops being UTF-8, or -1. */
-    static int firstWrongByte(byte[] text) {
-        return firstWrongByte(text, 0, text.length);
+    static int firstInvalidByte(byte[] text) {
+        return firstInvalidByte(text, 0, text.length);
     }
 
     /** Checks only the bytes {@code from} inclusive to {@code to} exclusive. */
-    static int firstWrongByte(byte[] text, int from, int to) {
+    static int firstInvalidByte(byte[] text, int from, int to) {
         int i = asciiEnd(text, from, to);
         while (i < to) {
             int length = sequenceLength(text, i, to);
@@ -51,27 +51,29 @@ final class Utf8 {
         int first = text[i] & 0xFF;
         int second = i + 1 < end ? text[i + 1] & 0xFF : 0;
         if (first >= 0xC2 && first <= 0xDF) {
-            return isTail(second) ? 2 : 0;
+            return isContinuation(second) ? 2 : 0;
         }
         if (first >= 0xE0 && first <= 0xEF) {
             int from = first == 0xE0 ? 0xA0 : 0x80;
             int to = first == 0xED ? 0x9F : 0xBF;
-            return second >= from && second <= to && isTail(text, i + 2, end) ? 3 : 0;
+            return second >= from && second <= to && isContinuation(text, i + 2, end) ? 3 : 0;
         }
         if (first >= 0xF0 && first <= 0xF4) {
             int from = first == 0xF0 ? 0x90 : 0x80;
             int to = first == 0xF4 ? 0x8F : 0xBF;
             var fits = second >= from && second <= to;
-            return fits && isTail(text, i + 2, end) && isTail(text, i + 3, end) ? 4 : 0;
+            return fits && isContinuation(text, i + 2, end) && isContinuation(text, i + 3, end)
+                    ? 4
+                    : 0;
         }
         return 0;
     }
 
-    private static boolean isTail(byte[] text, int i, int end) {
-        return i < end && isTail(text[i] & 0xFF);
+    private static boolean isContinuation(byte[] text, int i, int end) {
+        return i < end && isContinuation(text[i] & 0xFF);
     }
 
-    private static boolean isTail(int value) {
+    private static boolean isContinuation(int value) {
         return value >= 0x80 && value <= 0xBF;
     }
 }

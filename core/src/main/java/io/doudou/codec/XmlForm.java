@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  */
 public record XmlForm(String name, String elements, boolean isAttribute) {
 
-    private static final Pattern OTHER = Pattern.compile("[^\\p{L}\\p{N}_.-]|[^\\x00-\\uFFFF]");
+    private static final Pattern INVALID_CHARS =
+            Pattern.compile("[^\\p{L}\\p{N}_.-]|[^\\x00-\\uFFFF]");
 
     /**
      * Returns the default mapping: an element, repeated for a list.
@@ -18,9 +19,9 @@ public record XmlForm(String name, String elements, boolean isAttribute) {
      * @param name the JSON name; characters that XML names cannot have become {@code _}
      */
     public static XmlForm of(String name) {
-        var clean = OTHER.matcher(name).replaceAll("_");
-        boolean isBegun =
+        var clean = INVALID_CHARS.matcher(name).replaceAll("_");
+        boolean hasValidStart =
                 !clean.isEmpty() && (clean.charAt(0) == '_' || Character.isLetter(clean.charAt(0)));
-        return new XmlForm(isBegun ? clean : "_" + clean, "", false);
+        return new XmlForm(hasValidStart ? clean : "_" + clean, "", false);
     }
 }

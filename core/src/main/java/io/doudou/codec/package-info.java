@@ -4,7 +4,7 @@
  * <p>{@link io.doudou.codec.Scalar} turns one value into one string (a query parameter, a header);
  * {@link io.doudou.codec.JsonCodec} turns a record into JSON through {@link
  * io.doudou.codec.JsonReader} and {@link io.doudou.codec.JsonWriter}, which are strict (RFC 8259)
- * and bounded; the reader goes on after a problem to report all. Sees {@code fault} and the
+ * and bounded; the reader goes on after a problem to report all. Uses {@code fault} and the
  * streaming API of Jackson, which appears in no public signature. Begin with {@code JsonCodec}.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 /**
  * Metrics as plain values.
  *
- * <p>The module {@code management} shows them on pages and to Prometheus. Sees nothing. Begin with
+ * <p>The module {@code management} shows them on pages and to Prometheus. Uses nothing. Begin with
  * {@link io.doudou.figure.Figure}.
  */
 @NullMarked

@@ -20,7 +20,7 @@ import java.time.Duration;
 public record Check(String name, Inspection inspection, Duration limit, boolean critical) {
 
     /** The default timeout: longer than any useful response, shorter than orchestrators wait. */
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     /** A test that succeeds by returning normally. */
     @FunctionalInterface
@@ -47,7 +47,7 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
 
     /** Creates a critical check with a timeout of 5 s. */
     public static Check of(String name, Inspection inspection) {
-        return new Check(name, inspection, LIMIT, true);
+        return new Check(name, inspection, DEFAULT_TIMEOUT, true);
     }
 
     /** Calls code that throws when something does not work, such as a query of a database. */
@@ -57,7 +57,7 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
 
     /** Opens a connection, and closes it. */
     public static Check tcp(String name, String host, int port) {
-        return of(name, surroundings -> NetworkInspections.connect(host, port));
+        return of(name, surroundings -> NetworkChecks.connect(host, port));
     }
 
     /**
@@ -66,18 +66,18 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
      * @throws IllegalArgumentException when the address is not an HTTP URL
      */
     public static Check http(String name, URI address) {
-        var checked = NetworkInspections.checkedHttp(address);
-        return of(name, surroundings -> NetworkInspections.get(checked, surroundings.limit()));
+        var checked = NetworkChecks.checkedHttp(address);
+        return of(name, surroundings -> NetworkChecks.get(checked, surroundings.limit()));
     }
 
     /** Resolves a host name; the JVM caches results for 30 s. */
     public static Check dns(String name, String host) {
-        return of(name, surroundings -> NetworkInspections.resolve(host));
+        return of(name, surroundings -> NetworkChecks.resolve(host));
     }
 
     /** The check {@code registry}: whether the registry responds. */
     public static Check registry() {
-        return of("registry", RegistryInspections::responds);
+        return of("registry", RegistryChecks::responds);
     }
 
     /**
@@ -85,7 +85,7 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
      * program.
      */
     public static Check registration() {
-        return of("registration", RegistryInspections::listsOwnNodes);
+        return of("registration", RegistryChecks::listsOwnNodes);
     }
 
     /** Returns a copy with another timeout. */

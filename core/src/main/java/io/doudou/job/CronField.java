@@ -30,7 +30,7 @@ record CronField(String name, int min, int max, List<String> names) {
         boolean isOpen = ends[0].equals("*") || (ends.length == 1 && rangeAndStep.length == 2);
         int to = isOpen ? max : value(ends[ends.length - 1], part);
         if (step < 1 || from < min || to > max || from > to) {
-            throw wrong(part);
+            throw invalid(part);
         }
         for (int value = from; value <= to; value += step) {
             values.set(value);
@@ -44,12 +44,12 @@ record CronField(String name, int min, int max, List<String> names) {
 
     private int number(String text, String part) {
         if (!text.matches("[0-9]{1,4}")) {
-            throw wrong(part);
+            throw invalid(part);
         }
         return Integer.parseInt(text);
     }
 
-    private IllegalArgumentException wrong(String part) {
+    private IllegalArgumentException invalid(String part) {
         return new IllegalArgumentException(
                 "\"%s\" is not a valid %s; write * or values from %d to %d, such as %d,%d or %d-%d"
                         .formatted(part, name, min, max, min, min + 1, min, max));

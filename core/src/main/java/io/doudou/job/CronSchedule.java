@@ -64,14 +64,14 @@ record CronSchedule(
                         weekdays,
                         !fields[2].startsWith("*") && !fields[4].startsWith("*"),
                         zone);
-        if (!schedule.everComes()) {
+        if (!schedule.everFires()) {
             throw new IllegalArgumentException("the time \"" + expression + "\" never comes");
         }
         return schedule;
     }
 
     /** Whether the schedule ever fires; 30 February does not. */
-    private boolean everComes() {
+    private boolean everFires() {
         return anyDay || months.stream().anyMatch(this::hasDay);
     }
 

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 /** Parses and formats durations in Go's syntax, with whole h, m, s and ms only: {@code 1m30s}. */
 public final class Durations {
 
-    private static final Pattern WHOLE = Pattern.compile("([0-9]{1,9}(ms|s|m|h))+|0");
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}(ms|s|m|h))+|0");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
     private static final Pattern PART = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");
 
     private Durations() {}
 
     static Duration parse(String text) {
-        if (!WHOLE.matcher(text).matches()) {
+        if (!DURATION.matcher(text).matches()) {
             throw new IllegalArgumentException(text);
         }
         var sum = Duration.ZERO;

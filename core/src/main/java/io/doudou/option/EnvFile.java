@@ -57,15 +57,15 @@ final class EnvFile {
     private String text() {
         try {
             if (Files.size(file) > FILE_BYTES_MAX) {
-                throw wrong("is larger than " + FILE_BYTES_MAX + " bytes");
+                throw invalid("is larger than " + FILE_BYTES_MAX + " bytes");
             }
             var text = TextFile.read(file);
             if (text.indexOf(0) >= 0) {
-                throw wrong("is binary, or UTF-16 without a byte-order mark: save it as UTF-8");
+                throw invalid("is binary, or UTF-16 without a byte-order mark: save it as UTF-8");
             }
             return text;
         } catch (CharacterCodingException failure) {
-            throw wrong("is not UTF-8");
+            throw invalid("is not UTF-8");
         } catch (IOException failure) {
             throw new IllegalArgumentException("cannot read " + file + ": " + failure, failure);
         }
@@ -88,7 +88,7 @@ final class EnvFile {
         var parts = LINE.matcher(content);
         if (!parts.matches()) {
             // The line itself is not shown: it may hold a secret.
-            throw wrong("line " + number + " is not NAME=value");
+            throw invalid("line " + number + " is not NAME=value");
         }
         variables.put(parts.group(1), value(parts.group(2), number));
     }
@@ -110,7 +110,7 @@ final class EnvFile {
         if (escaped.matches()) {
             return unescaped(escaped.group(1));
         }
-        throw wrong("line " + number + " has a quoted value that does not end with its quote");
+        throw invalid("line " + number + " has a quoted value that does not end with its quote");
     }
 
     private static String unescaped(String text) {
@@ -128,7 +128,7 @@ final class EnvFile {
         };
     }
 
-    private IllegalArgumentException wrong(String what) {
+    private IllegalArgumentException invalid(String what) {
         return new IllegalArgumentException(file + ": " + what);
     }
 }

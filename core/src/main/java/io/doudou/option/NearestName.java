@@ -18,9 +18,9 @@ final class NearestName {
             return Optional.empty();
         }
         return known.stream()
-                .filter(candidate -> 3 * edits(name, candidate) <= candidate.length())
+                .filter(candidate -> 3 * editDistance(name, candidate) <= candidate.length())
                 .min(
-                        Comparator.comparingInt((String each) -> edits(name, each))
+                        Comparator.comparingInt((String each) -> editDistance(name, each))
                                 .thenComparing(each -> each));
     }
 
@@ -30,7 +30,7 @@ final class NearestName {
     }
 
     /** Levenshtein's distance, one row at a time. */
-    private static int edits(String from, String to) {
+    private static int editDistance(String from, String to) {
         var row = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {
             row[j] = j;

@@ -27,18 +27,19 @@ public final class Option<T> {
     private final Kind<T> kind;
     private final T fallback;
     private final Rule<T> rule;
-    private final Remarks remarks;
+    private final OptionInfo info;
 
-    private Option(String key, Kind<T> kind, T fallback, Rule<T> rule, Remarks remarks) {
+    private Option(String key, Kind<T> kind, T fallback, Rule<T> rule, OptionInfo info) {
         this.key = key;
         this.kind = kind;
         this.fallback = fallback;
         this.rule = rule;
-        this.remarks = remarks;
+        this.info = info;
     }
 
     private static <T> Option<T> of(String key, Kind<T> kind, T fallback) {
-        return new Option<>(key, kind, fallback, new Rule<>(kind.rule(), List.of()), Remarks.NONE);
+        return new Option<>(
+                key, kind, fallback, new Rule<>(kind.rule(), List.of()), OptionInfo.NONE);
     }
 
     /** Creates a string option, whose value is taken verbatim and may be empty. */
@@ -93,12 +94,12 @@ public final class Option<T> {
      * @param limit follows "must be" in error messages, in place of the earlier text
      */
     public Option<T> where(Predicate<T> condition, String limit) {
-        return new Option<>(key, kind, fallback, rule.and(condition, limit), remarks);
+        return new Option<>(key, kind, fallback, rule.and(condition, limit), info);
     }
 
     /** Returns a copy marked as secret: pages and logs mask its value. */
     public Option<T> secret() {
-        return with(new Remarks(true, remarks.otherKeys(), remarks.about()));
+        return with(new OptionInfo(true, info.otherKeys(), info.about()));
     }
 
     /**
@@ -108,28 +109,28 @@ public final class Option<T> {
      * @param other such as {@code MICRO_REGISTRY}
      */
     public Option<T> orKey(String other) {
-        var more = new ArrayList<>(remarks.otherKeys());
+        var more = new ArrayList<>(info.otherKeys());
         more.add(other);
-        return with(new Remarks(remarks.secret(), List.copyOf(more), remarks.about()));
+        return with(new OptionInfo(info.secret(), List.copyOf(more), info.about()));
     }
 
     /** Returns a copy with a description for {@code --help}, for application-defined options. */
     public Option<T> about(String sentence) {
-        return with(new Remarks(remarks.secret(), remarks.otherKeys(), sentence));
+        return with(new OptionInfo(info.secret(), info.otherKeys(), sentence));
     }
 
-    private Option<T> with(Remarks others) {
+    private Option<T> with(OptionInfo others) {
         return new Option<>(key, kind, fallback, rule, others);
     }
 
     /** The aliases, in order of precedence. */
     public List<String> otherKeys() {
-        return remarks.otherKeys();
+        return info.otherKeys();
     }
 
     /** The description for {@code --help}; empty if there is none. */
     public String about() {
-        return remarks.about();
+        return info.about();
     }
 
     public String key() {
@@ -147,7 +148,7 @@ public final class Option<T> {
     }
 
     public boolean isSecret() {
-        return remarks.secret();
+        return info.secret();
     }
 
     /** The name on the command line, without the two dashes. */
@@ -215,8 +216,8 @@ public final class Option<T> {
         }
     }
 
-    private record Remarks(boolean secret, List<String> otherKeys, String about) {
-        static final Remarks NONE = new Remarks(false, List.of(), "");
+    private record OptionInfo(boolean secret, List<String> otherKeys, String about) {
+        static final OptionInfo NONE = new OptionInfo(false, List.of(), "");
     }
 
     /** An inclusive range; a null {@code max} means no upper bound. */

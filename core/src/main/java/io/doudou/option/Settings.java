@@ -31,7 +31,7 @@ public final class Settings {
     public static final Option<String> ENVIRONMENT =
             Option.text("GDD_ENV", "")
                     .where(
-                            Settings::endsFileName,
+                            Settings::isValidEnvironmentName,
                             "at most 64 letters, digits, dashes and underscores");
 
     private static final int ENVIRONMENT_LENGTH_MAX = 64;
@@ -81,11 +81,11 @@ public final class Settings {
         sources.add(SettingsSource.of("the environment", environment));
         var general = envFile(".env", folder, unreadable);
         var name = environment(withFile(sources, general), unreadable);
-        var special =
+        var specific =
                 name.isEmpty()
                         ? Optional.<SettingsSource>empty()
                         : envFile(".env." + name, folder, unreadable);
-        return new Settings(withFile(withFile(sources, special), general), Map.of(), unreadable);
+        return new Settings(withFile(withFile(sources, specific), general), Map.of(), unreadable);
     }
 
     private static String environment(List<SettingsSource> sources, List<String> unreadable) {
@@ -273,8 +273,8 @@ public final class Settings {
     /** The value that the operator set; a blank one counts as unset, except for string options. */
     private Optional<Found> chosen(Option<?> option) {
         var found = find(option.key(), option.otherKeys());
-        var isChoice = found.isPresent() && (option.isText() || !found.get().text().isBlank());
-        return isChoice ? found : Optional.empty();
+        var isSet = found.isPresent() && (option.isText() || !found.get().text().isBlank());
+        return isSet ? found : Optional.empty();
     }
 
     /** Searches each source for the key, then for its aliases. */
@@ -291,7 +291,7 @@ public final class Settings {
         return Optional.empty();
     }
 
-    private static boolean endsFileName(String name) {
+    private static boolean isValidEnvironmentName(String name) {
         return name.length() <= ENVIRONMENT_LENGTH_MAX && name.matches("[A-Za-z0-9_-]*");
     }
 

@@ -44,7 +44,7 @@ public final class FailoverClient implements AutoCloseable {
     private final HttpClient http;
 
     /** The index of the current server, modulo the number of servers. */
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger serverIndex = new AtomicInteger();
 
     /**
      * @param system its name in messages
@@ -75,7 +75,7 @@ public final class FailoverClient implements AutoCloseable {
 
     /** The URL of the server that is used now. */
     public String server() {
-        return servers.get(Math.floorMod(turn.get(), servers.size()));
+        return servers.get(Math.floorMod(serverIndex.get(), servers.size()));
     }
 
     /** This process's address as the server sees it; empty for loopback, or without a route. */
@@ -92,9 +92,9 @@ public final class FailoverClient implements AutoCloseable {
         for (int tried = 1; ; tried++) {
             try {
                 return callOnce(call);
-            } catch (Unreachable away) {
+            } catch (Unreachable unreachable) {
                 if (tried >= servers.size()) {
-                    throw away;
+                    throw unreachable;
                 }
             }
         }
@@ -102,12 +102,12 @@ public final class FailoverClient implements AutoCloseable {
 
     /** Makes a call without retries; after {@link Unreachable}, later calls use the next server. */
     public <T> T callOnce(Supplier<T> call) {
-        var used = turn.get();
+        var used = serverIndex.get();
         try {
             return call.get();
-        } catch (Unreachable away) {
-            turn.compareAndSet(used, used + 1);
-            throw away;
+        } catch (Unreachable unreachable) {
+            serverIndex.compareAndSet(used, used + 1);
+            throw unreachable;
         }
     }
 
@@ -144,7 +144,7 @@ public final class FailoverClient implements AutoCloseable {
             throw cause instanceof RuntimeException known
                     ? known
                     : away(cause + hint(cause), failure);
-        } catch (TimeoutException late) {
+        } catch (TimeoutException timedOut) {
             response.cancel(true);
             return Optional.empty();
         } catch (InterruptedException stopped) {

@@ -18,7 +18,7 @@ public final class LateNodes {
     public static final Duration RETURN_MAX = Duration.ofSeconds(5);
 
     /** The maximum number of attempts, and the delay between them. */
-    private static final int LOOKS_MAX = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -42,11 +42,12 @@ public final class LateNodes {
      */
     public <T> T call(Duration limit, Function<Duration, T> call) {
         var end = ticker.nanos() + limit.toNanos();
-        for (int looks = 1; ; looks++) {
+        for (int attempts = 1; ; attempts++) {
             try {
                 return call.apply(Duration.ofNanos(end - ticker.nanos()));
             } catch (Unreachable missing) {
-                boolean isLast = looks == LOOKS_MAX || end - ticker.nanos() <= PAUSE.toNanos();
+                boolean isLast =
+                        attempts == ATTEMPTS_MAX || end - ticker.nanos() <= PAUSE.toNanos();
                 if (isLast || !mayConnect.getAsBoolean()) {
                     throw missing;
                 }

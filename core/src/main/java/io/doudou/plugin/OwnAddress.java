@@ -84,24 +84,25 @@ public final class OwnAddress {
      */
     public static List<InetAddress> all() {
         var routes = RoutingTable.ofSystem();
-        var places = new ArrayList<Place>();
+        var candidates = new ArrayList<InterfaceAddress>();
         try {
             for (var network : NetworkInterface.networkInterfaces().toList()) {
                 if (network.isUp()) {
                     network.inetAddresses()
                             .filter(OwnAddress::isReachable)
-                            .forEach(address -> places.add(place(network, address, routes)));
+                            .forEach(address -> candidates.add(describe(network, address, routes)));
                 }
             }
         } catch (SocketException failure) {
             throw new UncheckedIOException("cannot read the addresses of this machine", failure);
         }
-        return ordered(places);
+        return ordered(candidates);
     }
 
-    private static Place place(NetworkInterface network, InetAddress address, RoutingTable routes) {
+    private static InterfaceAddress describe(
+            NetworkInterface network, InetAddress address, RoutingTable routes) {
         var name = network.getName();
-        return new Place(
+        return new InterfaceAddress(
                 address,
                 network.getIndex(),
                 routes.uses(name, address instanceof Inet6Address),
@@ -116,7 +117,7 @@ public final class OwnAddress {
      * @param isDefault whether the default route leaves from there
      * @param isAdapter whether the interface is a network adapter, not a virtual one
      */
-    record Place(
+    record InterfaceAddress(
             InetAddress address,
             int index,
             boolean isDefault,
@@ -140,17 +141,20 @@ public final class OwnAddress {
         }
     }
 
-    static List<InetAddress> ordered(List<Place> places) {
-        var hasIp4 = places.stream().anyMatch(place -> place.isDefault && !place.isIp6());
-        var hasIp6 = places.stream().anyMatch(place -> place.isDefault && place.isIp6());
+    static List<InetAddress> ordered(List<InterfaceAddress> candidates) {
+        var hasIp4 =
+                candidates.stream()
+                        .anyMatch(candidate -> candidate.isDefault && !candidate.isIp6());
+        var hasIp6 =
+                candidates.stream().anyMatch(candidate -> candidate.isDefault && candidate.isIp6());
         var prefersIp6 = hasIp6 && !hasIp4;
-        return places.stream()
+        return candidates.stream()
                 .sorted(
-                        Comparator.comparing(Place::isInternal)
-                                .thenComparing(place -> place.isIp6() != prefersIp6)
-                                .thenComparingInt(Place::rank)
-                                .thenComparingInt(Place::index))
-                .map(Place::address)
+                        Comparator.comparing(InterfaceAddress::isInternal)
+                                .thenComparing(candidate -> candidate.isIp6() != prefersIp6)
+                                .thenComparingInt(InterfaceAddress::rank)
+                                .thenComparingInt(InterfaceAddress::index))
+                .map(InterfaceAddress::address)
                 .toList();
     }
 

@@ -44,21 +44,21 @@ public enum Reach {
      * @param address a base URL or {@code host:port}
      * @throws IllegalArgumentException when it is neither
      */
-    public static Reach of(String address, Duration patience) {
+    public static Reach of(String address, Duration timeout) {
         var uri = URI.create(address.contains("://") ? address : "http://" + address);
         if (uri.getHost() == null) {
             throw new IllegalArgumentException(Setting.withoutLogins(address) + " names no host");
         }
-        var place = new InetSocketAddress(uri.getHost(), port(uri));
-        if (place.isUnresolved()) {
+        var socketAddress = new InetSocketAddress(uri.getHost(), port(uri));
+        if (socketAddress.isUnresolved()) {
             return UNKNOWN_HOST;
         }
         try (var socket = new Socket()) {
-            socket.connect(place, Math.toIntExact(patience.toMillis()));
+            socket.connect(socketAddress, Math.toIntExact(timeout.toMillis()));
             return REACHED;
         } catch (ConnectException refused) {
             return REFUSED;
-        } catch (IOException silent) {
+        } catch (IOException noResponse) {
             return SILENT;
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public final class CallMetadata {
 
     /** Connection and content headers, which are not metadata. */
-    private static final String[] OTHERS = {
+    private static final String[] RESERVED_HEADERS = {
         "Accept",
         "Accept-Encoding",
         "baggage",
@@ -40,7 +40,7 @@ public final class CallMetadata {
         "X-Request-Timeout"
     };
 
-    private static final String[] PROTOCOLS = {"Micro-", "X-Micro-", "Grpc-"};
+    private static final String[] PROTOCOL_PREFIXES = {"Micro-", "X-Micro-", "Grpc-"};
 
     private static final int CHARS_MAX = 17;
 
@@ -53,12 +53,14 @@ public final class CallMetadata {
     private CallMetadata() {}
 
     private static String[] ofLength(int length) {
-        return Arrays.stream(OTHERS).filter(name -> name.length() == length).toArray(String[]::new);
+        return Arrays.stream(RESERVED_HEADERS)
+                .filter(name -> name.length() == length)
+                .toArray(String[]::new);
     }
 
     /** Whether a header is metadata of the caller. */
     public static boolean isMetadata(String name) {
-        for (var protocol : PROTOCOLS) {
+        for (var protocol : PROTOCOL_PREFIXES) {
             if (name.regionMatches(true, 0, protocol, 0, protocol.length())) {
                 return false;
             }

@@ -108,19 +108,19 @@ public final class ProblemReader {
 
     private void problem(JsonParser in) throws IOException {
         var name = "";
-        var said = "";
+        var problemDetail = "";
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             var member = in.currentName();
             in.nextToken();
             switch (member) {
                 case "name" -> name = in.getValueAsString("");
-                case "detail" -> said = in.getValueAsString("");
+                case "detail" -> problemDetail = in.getValueAsString("");
                 default -> {}
             }
             in.skipChildren();
         }
         if (problems.size() < Problems.PROBLEMS_MAX) {
-            problems.add(new Problem(name, said));
+            problems.add(new Problem(name, problemDetail));
         }
     }
 

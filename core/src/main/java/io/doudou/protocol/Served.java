@@ -64,7 +64,7 @@ public interface Served {
      * @param name {@code Health.Check}
      * @param shapes the descriptors of its messages
      */
-    Procedure own(String name, ServiceShapes shapes, Own answers);
+    Procedure own(String name, ServiceShapes shapes, Own handler);
 
     /** Handles a procedure that the protocol itself defines. May block. */
     @FunctionalInterface

@@ -88,7 +88,7 @@ final class FixedRegistry implements Registry {
     private static List<Node> nodes(String name, String text) {
         var parts = text.split(",", -1);
         if (parts.length > ADDRESSES_MAX) {
-            throw wrong(name, text, "at most " + ADDRESSES_MAX + " addresses");
+            throw invalid(name, text, "at most " + ADDRESSES_MAX + " addresses");
         }
         return Arrays.stream(parts)
                 .map(part -> address(name, part.strip()))
@@ -124,12 +124,12 @@ final class FixedRegistry implements Registry {
                 return text.replaceFirst("/+$", "");
             }
         } catch (URISyntaxException wrong) {
-            throw wrong(name, text, "a base URL such as http://host:6060/root");
+            throw invalid(name, text, "a base URL such as http://host:6060/root");
         }
-        throw wrong(name, text, "a base URL such as http://host:6060/root");
+        throw invalid(name, text, "a base URL such as http://host:6060/root");
     }
 
-    private static IllegalArgumentException wrong(String name, String text, String rule) {
+    private static IllegalArgumentException invalid(String name, String text, String rule) {
         var shown = Setting.withoutLogins(text);
         return new IllegalArgumentException(
                 "the address of service " + name + " is \"" + shown + "\", but must be " + rule);

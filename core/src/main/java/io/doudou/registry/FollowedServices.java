@@ -148,7 +148,7 @@ public final class FollowedServices implements AutoCloseable {
         private final Set<SnapshotWatch> watches = new HashSet<>();
         private @Nullable List<Service> offered;
         private List<Service> newest = List.of();
-        private @Nullable Worker waiting;
+        private @Nullable Worker graceTimer;
 
         Followed(String name) {
             this.name = name;
@@ -176,9 +176,9 @@ public final class FollowedServices implements AutoCloseable {
             } catch (Cancelled stopped) {
                 // The worker was closed; the backend has not failed.
                 throw stopped;
-            } catch (ServiceException | IllegalArgumentException away) {
-                failed(away);
-                ticker.sleep(retry());
+            } catch (ServiceException | IllegalArgumentException unavailable) {
+                failed(unavailable);
+                ticker.sleep(retryDelay());
             }
         }
 
@@ -187,24 +187,27 @@ public final class FollowedServices implements AutoCloseable {
         }
 
         private synchronized void received(List<Service> services, List<Service> seen) {
-            var isBack = failures > 0;
-            if (isBack) {
+            var isRecovered = failures > 0;
+            if (isRecovered) {
                 LOG.log(Level.INFO, "changes of {0} are followed again in {1}", name, system);
                 failures = 0;
             }
             worker.recovered();
             newest = services;
-            if (isBack && offered == null) {
+            if (isRecovered && offered == null) {
                 offered = seen;
             }
-            if (isBack && waiting == null) {
-                waiting = workers.create(system + "-grace-" + name, this::endGrace);
-                waiting.start();
+            if (isRecovered && graceTimer == null) {
+                graceTimer = workers.create(system + "-grace-" + name, this::endGrace);
+                graceTimer.start();
             }
-            tell(waiting == null || offered == null ? services : withMissing(services, offered));
+            notifyWatches(
+                    graceTimer == null || offered == null
+                            ? services
+                            : withMissing(services, offered));
         }
 
-        private void tell(List<Service> services) {
+        private void notifyWatches(List<Service> services) {
             offered = services;
             watches.forEach(watch -> watch.offer(services));
         }
@@ -212,10 +215,10 @@ public final class FollowedServices implements AutoCloseable {
         private void endGrace() throws InterruptedException {
             ticker.sleep(grace);
             synchronized (this) {
-                if (waiting != null) {
-                    waiting.close();
-                    waiting = null;
-                    tell(newest);
+                if (graceTimer != null) {
+                    graceTimer.close();
+                    graceTimer = null;
+                    notifyWatches(newest);
                 }
             }
         }
@@ -231,16 +234,16 @@ public final class FollowedServices implements AutoCloseable {
         }
 
         /** The retry delay: exponential backoff, half of which is jitter. */
-        private synchronized Duration retry() {
+        private synchronized Duration retryDelay() {
             var full = RETRY_MIN.toNanos() << Math.min(failures - 1, 3);
-            var most = Math.min(full, RETRY_MAX.toNanos());
-            return Duration.ofNanos(most / 2 + random.nextLong(most / 2 + 1));
+            var maxNanos = Math.min(full, RETRY_MAX.toNanos());
+            return Duration.ofNanos(maxNanos / 2 + random.nextLong(maxNanos / 2 + 1));
         }
 
         synchronized void end() {
             worker.close();
-            if (waiting != null) {
-                waiting.close();
+            if (graceTimer != null) {
+                graceTimer.close();
             }
             watches.forEach(SnapshotWatch::end);
             watches.clear();

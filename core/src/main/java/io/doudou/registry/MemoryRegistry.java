@@ -27,10 +27,10 @@ final class MemoryRegistry implements Registry {
     private static final String STATUS = "status";
 
     /** Registered nodes: by the service's name, then by the node's id, in order of arrival. */
-    private final Map<String, Map<String, Announced>> announced = new TreeMap<>();
+    private final Map<String, Map<String, NodeRegistration>> registrations = new TreeMap<>();
 
     /** The status of former nodes, in order of removal. */
-    private final LinkedHashMap<Place, Sighting.Status> gone = new LinkedHashMap<>();
+    private final LinkedHashMap<ServiceNodeKey, Sighting.Status> gone = new LinkedHashMap<>();
 
     private final Map<String, Set<SnapshotWatch>> watches = new TreeMap<>();
     private boolean closed;
@@ -41,32 +41,32 @@ final class MemoryRegistry implements Registry {
         if (service.nodes().isEmpty()) {
             throw new IllegalArgumentException("service " + service.name() + " has no node");
         }
-        var nodes = announced.computeIfAbsent(service.name(), name -> new LinkedHashMap<>());
+        var nodes = registrations.computeIfAbsent(service.name(), name -> new LinkedHashMap<>());
         for (var node : service.nodes()) {
-            nodes.put(node.id(), new Announced(service, node));
-            gone.remove(new Place(service.name(), node.id()));
+            nodes.put(node.id(), new NodeRegistration(service, node));
+            gone.remove(new ServiceNodeKey(service.name(), node.id()));
         }
-        tell(service.name());
+        notifyWatches(service.name());
     }
 
     @Override
     public synchronized void deregister(Service service) {
         requireOpen();
-        var nodes = announced.get(service.name());
+        var nodes = registrations.get(service.name());
         if (nodes != null) {
             service.nodes().forEach(node -> forget(service.name(), nodes.remove(node.id())));
             if (nodes.isEmpty()) {
-                announced.remove(service.name());
+                registrations.remove(service.name());
             }
-            tell(service.name());
+            notifyWatches(service.name());
         }
     }
 
-    private void forget(String service, @Nullable Announced ended) {
+    private void forget(String service, @Nullable NodeRegistration ended) {
         if (ended != null) {
             var isDead = ended.status() == Sighting.Status.DEAD;
             gone.putLast(
-                    new Place(service, ended.node.id()),
+                    new ServiceNodeKey(service, ended.node.id()),
                     isDead ? Sighting.Status.DEAD : Sighting.Status.LEFT);
             if (gone.size() > GONE_MAX) {
                 gone.pollFirstEntry();
@@ -76,10 +76,10 @@ final class MemoryRegistry implements Registry {
 
     @Override
     public synchronized Optional<Sighting.Status> status(String service, String node) {
-        var known = announced.getOrDefault(service, Map.of()).get(node);
+        var known = registrations.getOrDefault(service, Map.of()).get(node);
         return known != null
                 ? Optional.of(known.status())
-                : Optional.ofNullable(gone.get(new Place(service, node)));
+                : Optional.ofNullable(gone.get(new ServiceNodeKey(service, node)));
     }
 
     @Override
@@ -91,8 +91,11 @@ final class MemoryRegistry implements Registry {
     @Override
     public synchronized List<String> list() {
         requireOpen();
-        return announced.entrySet().stream()
-                .filter(nodes -> nodes.getValue().values().stream().anyMatch(Announced::isOffered))
+        return registrations.entrySet().stream()
+                .filter(
+                        nodes ->
+                                nodes.getValue().values().stream()
+                                        .anyMatch(NodeRegistration::isListed))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -111,7 +114,7 @@ final class MemoryRegistry implements Registry {
         closed = true;
         watches.values().forEach(all -> all.forEach(SnapshotWatch::end));
         watches.clear();
-        announced.clear();
+        registrations.clear();
     }
 
     private synchronized void forget(String name, SnapshotWatch watch) {
@@ -121,7 +124,7 @@ final class MemoryRegistry implements Registry {
         }
     }
 
-    private void tell(String name) {
+    private void notifyWatches(String name) {
         var watching = watches.get(name);
         if (watching != null) {
             var snapshot = snapshot(name);
@@ -133,8 +136,8 @@ final class MemoryRegistry implements Registry {
     private List<Service> snapshot(String name) {
         var versions = new LinkedHashMap<String, Service>();
         var nodes = new HashMap<String, List<Node>>();
-        for (var each : announced.getOrDefault(name, Map.of()).values()) {
-            if (each.isOffered()) {
+        for (var each : registrations.getOrDefault(name, Map.of()).values()) {
+            if (each.isListed()) {
                 versions.put(each.service.version(), each.service);
                 nodes.computeIfAbsent(each.service.version(), _ -> new ArrayList<>())
                         .add(each.node);
@@ -151,8 +154,8 @@ final class MemoryRegistry implements Registry {
         }
     }
 
-    private record Announced(Service service, Node node) {
-        boolean isOffered() {
+    private record NodeRegistration(Service service, Node node) {
+        boolean isListed() {
             return status() != Sighting.Status.DEAD;
         }
 
@@ -165,5 +168,5 @@ final class MemoryRegistry implements Registry {
         }
     }
 
-    private record Place(String service, String node) {}
+    private record ServiceNodeKey(String service, String node) {}
 }

@@ -193,7 +193,7 @@ final class MergedRegistry implements Registry {
         }
 
         /** The first result waits for all registries, because it has all present nodes. */
-        private synchronized void tell(Part part, List<Service> snapshot) {
+        private synchronized void update(Part part, List<Service> snapshot) {
             part.latest = Optional.of(snapshot);
             var all = parts.stream().flatMap(each -> each.latest.stream()).toList();
             if (all.size() == parts.size()) {
@@ -201,13 +201,13 @@ final class MergedRegistry implements Registry {
             }
         }
 
-        private synchronized boolean isSilent(Part part) {
+        private synchronized boolean hasNoSnapshot(Part part) {
             return part.latest.isEmpty();
         }
 
-        private synchronized void tellIfSilent(Part part, List<Service> snapshot) {
-            if (isSilent(part)) {
-                tell(part, snapshot);
+        private synchronized void updateIfFirst(Part part, List<Service> snapshot) {
+            if (hasNoSnapshot(part)) {
+                update(part, snapshot);
             }
         }
 
@@ -268,12 +268,12 @@ final class MergedRegistry implements Registry {
             private void lookUp() throws InterruptedException {
                 ticker.sleep(FIRST_REPORT_WAIT);
                 try {
-                    if (isSilent(this)) {
-                        tellIfSilent(this, registry.lookup(name));
+                    if (hasNoSnapshot(this)) {
+                        updateIfFirst(this, registry.lookup(name));
                     }
                 } catch (ServiceException down) {
                     // The registry logs its outage, and its watch reports when it is back.
-                    tellIfSilent(this, List.of());
+                    updateIfFirst(this, List.of());
                 }
                 fallback.close();
             }
@@ -282,12 +282,12 @@ final class MergedRegistry implements Registry {
                 if (watch == null) {
                     reopen();
                 } else {
-                    watch.next().ifPresentOrElse(snapshot -> tell(this, snapshot), worker::close);
+                    watch.next().ifPresentOrElse(snapshot -> update(this, snapshot), worker::close);
                 }
             }
 
             private void reopen() throws InterruptedException {
-                tellIfSilent(this, List.of());
+                updateIfFirst(this, List.of());
                 ticker.sleep(REOPEN_PAUSE);
                 try {
                     open();

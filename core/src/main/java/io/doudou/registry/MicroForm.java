@@ -63,26 +63,26 @@ public final class MicroForm {
      * Restores the original registration if our entry is in the metadata; otherwise returns the
      * service as it is.
      *
-     * @param told a service with one node
+     * @param stored a service with one node
      */
-    public static Service restored(Service told) {
-        var node = told.nodes().getFirst();
+    public static Service restored(Service stored) {
+        var node = stored.nodes().getFirst();
         var ours = node.metadata().get(Registered.KEY);
         return ours == null
-                ? told
+                ? stored
                 : Registered.read(ours)
-                        .map(registered -> restored(told, node, registered))
-                        .orElseGet(() -> withoutOurs(told, node));
+                        .map(registered -> restored(stored, node, registered))
+                        .orElseGet(() -> withoutOurs(stored, node));
     }
 
     /**
      * Restores the registrations of one service, and groups the nodes by version.
      *
-     * @param told services with at least one node each
+     * @param stored services with at least one node each
      */
-    public static List<Service> restored(List<Service> told) {
+    public static List<Service> restored(List<Service> stored) {
         var versions = new LinkedHashMap<String, Service>();
-        for (var each : told) {
+        for (var each : stored) {
             for (var node : each.nodes()) {
                 var one = restored(each.withNodes(List.of(node)));
                 versions.merge(one.version(), one, Service::withNodesOf);
@@ -91,20 +91,20 @@ public final class MicroForm {
         return List.copyOf(versions.values());
     }
 
-    private static Service restored(Service told, Node node, Registered registered) {
+    private static Service restored(Service stored, Node node, Registered registered) {
         return new Service(
-                told.name(),
+                stored.name(),
                 registered.version(),
                 registered.serviceMetadata(),
-                told.endpoints(),
+                stored.endpoints(),
                 List.of(new Node(node.id(), registered.address(), registered.metadata())));
     }
 
     /** Drops our metadata entry, which another program has used for something else. */
-    private static Service withoutOurs(Service told, Node node) {
+    private static Service withoutOurs(Service stored, Node node) {
         var metadata = new TreeMap<>(node.metadata());
         metadata.remove(Registered.KEY);
-        return told.withNodes(List.of(new Node(node.id(), node.address(), metadata)));
+        return stored.withNodes(List.of(new Node(node.id(), node.address(), metadata)));
     }
 
     /** Whether the text is a base URL with a host, or a host and a port. */
@@ -123,7 +123,7 @@ public final class MicroForm {
      * Whether this can be the address of a node: a host, or an address of a transport, such as a
      * subject.
      */
-    static boolean isPlace(String text) {
+    static boolean isNodeAddress(String text) {
         return isAddress(text) || NAME.matcher(text).matches();
     }
 

@@ -53,7 +53,7 @@ record Registered(
     static Optional<Registered> read(String json) {
         var problems = new Problems();
         var registered = JsonReader.read(json.getBytes(UTF_8), KEY, CODEC, problems);
-        return problems.count() == 0 && MicroForm.isPlace(registered.address)
+        return problems.count() == 0 && MicroForm.isNodeAddress(registered.address)
                 ? Optional.of(registered)
                 : Optional.empty();
     }

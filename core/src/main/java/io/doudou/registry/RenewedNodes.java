@@ -47,7 +47,7 @@ public final class RenewedNodes implements AutoCloseable {
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
 
     /** A lock for each node, held while a request about it is sent. */
-    private final Map<Key, Object> turns = new ConcurrentHashMap<>();
+    private final Map<Key, Object> nodeLocks = new ConcurrentHashMap<>();
 
     // Guarded by "this", which is never held during a request.
     private final Map<Key, Service> kept = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ public final class RenewedNodes implements AutoCloseable {
         }
         for (var node : service.nodes()) {
             var key = new Key(service.name(), node.id());
-            synchronized (turn(key)) {
+            synchronized (lockOf(key)) {
                 var single = service.withNodes(List.of(node));
                 keep(key, single);
                 try {
@@ -131,13 +131,13 @@ public final class RenewedNodes implements AutoCloseable {
         try {
             store.write(single);
             recovered(key);
-        } catch (Unreachable away) {
-            failing(key, away);
+        } catch (Unreachable unavailable) {
+            failing(key, unavailable);
         }
     }
 
-    private Object turn(Key key) {
-        return turns.computeIfAbsent(key, _ -> new Object());
+    private Object lockOf(Key key) {
+        return nodeLocks.computeIfAbsent(key, _ -> new Object());
     }
 
     private synchronized void keep(Key key, Service single) {
@@ -157,7 +157,7 @@ public final class RenewedNodes implements AutoCloseable {
     }
 
     private void remove(Key key) {
-        synchronized (turn(key)) {
+        synchronized (lockOf(key)) {
             forget(key).ifPresent(this::removeKept);
         }
     }
@@ -180,7 +180,7 @@ public final class RenewedNodes implements AutoCloseable {
         ticker.sleep(interval);
         // In parallel, because many nodes and a slow system could take longer than the TTL.
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            keys().forEach(key -> threads.execute(() -> renewInTurn(key)));
+            keys().forEach(key -> threads.execute(() -> renewWithPermit(key)));
         }
     }
 
@@ -188,7 +188,7 @@ public final class RenewedNodes implements AutoCloseable {
         return List.copyOf(kept.keySet());
     }
 
-    private void renewInTurn(Key key) {
+    private void renewWithPermit(Key key) {
         try {
             requests.acquire();
             try {
@@ -204,7 +204,7 @@ public final class RenewedNodes implements AutoCloseable {
     }
 
     private void renew(Key key) {
-        synchronized (turn(key)) {
+        synchronized (lockOf(key)) {
             var single = kept(key);
             if (single.isPresent()) {
                 if (store.renew(single.get())) {

@@ -3,7 +3,7 @@
  * implementations.
  *
  * <p>{@link io.doudou.registry.Registry} is the contract; it contains {@link
- * io.doudou.registry.Service}s with {@link io.doudou.registry.Node}s. Sees {@code codec}, {@code
+ * io.doudou.registry.Service}s with {@link io.doudou.registry.Node}s. Uses {@code codec}, {@code
  * fault}, {@code figure}, {@code option}, {@code task} and {@code time}. Begin with {@code
  * Registry}.
  */

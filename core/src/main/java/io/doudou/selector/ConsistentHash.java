@@ -18,26 +18,26 @@ import java.util.Set;
 final class ConsistentHash implements Selector {
 
     /** Positions of one node; with this many, the shares of two nodes differ by about a tenth. */
-    private static final int PLACES = 128;
+    private static final int VIRTUAL_NODES = 128;
 
     private final String name;
-    private final Selector otherwise;
+    private final Selector fallback;
     private volatile @Nullable Ring last;
 
     /**
      * @param name the metadata entry that holds the key
-     * @param otherwise the selector for calls without that entry
+     * @param fallback the selector for calls without that entry
      */
-    ConsistentHash(String name, Selector otherwise) {
+    ConsistentHash(String name, Selector fallback) {
         this.name = name.toLowerCase(Locale.ROOT);
-        this.otherwise = otherwise;
+        this.fallback = fallback;
     }
 
     @Override
     public Node select(List<Node> nodes, Set<String> tried) {
         var key = CallScope.current().metadata().get(name);
         if (key == null) {
-            return otherwise.select(nodes, tried);
+            return fallback.select(nodes, tried);
         }
         return ring(nodes).choose(key, tried);
     }
@@ -57,26 +57,26 @@ final class ConsistentHash implements Selector {
         private final List<Node> nodes;
 
         /** The position in the upper half of each number, and the node's index in the lower one. */
-        private final long[] places;
+        private final long[] positions;
 
         Ring(List<Node> nodes) {
             this.nodes = nodes;
-            this.places = new long[nodes.size() * PLACES];
+            this.positions = new long[nodes.size() * VIRTUAL_NODES];
             for (int i = 0; i < nodes.size(); i++) {
-                for (int copy = 0; copy < PLACES; copy++) {
-                    long place = hash(nodes.get(i).id() + '#' + copy);
-                    places[i * PLACES + copy] = place << Integer.SIZE | i;
+                for (int copy = 0; copy < VIRTUAL_NODES; copy++) {
+                    long position = hash(nodes.get(i).id() + '#' + copy);
+                    positions[i * VIRTUAL_NODES + copy] = position << Integer.SIZE | i;
                 }
             }
-            Arrays.sort(places);
+            Arrays.sort(positions);
         }
 
         Node choose(String key, Set<String> tried) {
-            int at = Arrays.binarySearch(places, (long) hash(key) << Integer.SIZE);
-            int start = (at < 0 ? -at - 1 : at) % places.length;
+            int at = Arrays.binarySearch(positions, (long) hash(key) << Integer.SIZE);
+            int start = (at < 0 ? -at - 1 : at) % positions.length;
             if (!tried.isEmpty()) {
-                for (int i = 0; i < places.length; i++) {
-                    var node = node((start + i) % places.length);
+                for (int i = 0; i < positions.length; i++) {
+                    var node = node((start + i) % positions.length);
                     if (!tried.contains(node.id())) {
                         return node;
                     }
@@ -85,8 +85,8 @@ final class ConsistentHash implements Selector {
             return node(start);
         }
 
-        private Node node(int place) {
-            return nodes.get((int) places[place]);
+        private Node node(int position) {
+            return nodes.get((int) positions[position]);
         }
 
         /** 64-bit FNV-1a, mixed and truncated; the same on every machine. */

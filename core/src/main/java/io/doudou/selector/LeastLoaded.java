@@ -24,14 +24,14 @@ final class LeastLoaded implements Selector {
         if (running.size() > nodes.size() + FORMER_MAX) {
             running.values().removeIf(count -> count.get() == 0);
         }
-        var none = Candidates.areAllTried(nodes, tried) ? Set.<String>of() : tried;
+        var excluded = Candidates.areAllTried(nodes, tried) ? Set.<String>of() : tried;
         int start = Math.floorMod(calls.getAndIncrement(), nodes.size());
-        var best = Candidates.firstFrom(start, nodes, none);
+        var best = Candidates.firstFrom(start, nodes, excluded);
         int fewest = load(best);
         for (int i = 1; i < nodes.size() && fewest > 0; i++) {
             var node = nodes.get((start + i) % nodes.size());
             int load = load(node);
-            if (load < fewest && !none.contains(node.id())) {
+            if (load < fewest && !excluded.contains(node.id())) {
                 best = node;
                 fewest = load;
             }

@@ -17,37 +17,37 @@ final class SmoothWeighted implements Selector {
     /** The last list of nodes: usually the same one comes again, and need not be compared. */
     private List<Node> last = nodes;
 
-    private Turns turns = new Turns(new int[] {1}, new long[1]);
+    private WeightedSequence sequence = new WeightedSequence(new int[] {1}, new long[1]);
 
     @Override
     public synchronized Node select(List<Node> current, Set<String> tried) {
         if (current != last && !current.equals(nodes)) {
-            take(current);
+            updateNodes(current);
         }
         last = current;
-        return tried.isEmpty() ? nodes.get(turns.next()) : untried(tried);
+        return tried.isEmpty() ? nodes.get(sequence.next()) : untried(tried);
     }
 
     /** A tried node loses its turn, so that the others keep their proportion. */
     private Node untried(Set<String> tried) {
-        var node = nodes.get(turns.next());
+        var node = nodes.get(sequence.next());
         var areAllTried = Candidates.areAllTried(nodes, tried);
         for (int i = 0; tried.contains(node.id()) && !areAllTried && i < WEIGHT_MAX; i++) {
-            node = nodes.get(turns.next());
+            node = nodes.get(sequence.next());
         }
         return tried.contains(node.id()) ? Candidates.firstFrom(0, nodes, tried) : node;
     }
 
     /** Nodes that stay keep their credit; a change of nodes must not favour the first again. */
-    private void take(List<Node> current) {
+    private void updateNodes(List<Node> current) {
         var before = new HashMap<String, Long>();
-        var credits = turns.credits();
+        var credits = sequence.credits();
         for (int i = 0; i < nodes.size(); i++) {
             before.put(nodes.get(i).id(), credits[i]);
         }
         nodes = List.copyOf(current);
-        turns =
-                new Turns(
+        sequence =
+                new WeightedSequence(
                         current.stream().mapToInt(SmoothWeighted::weight).toArray(),
                         current.stream()
                                 .mapToLong(node -> before.getOrDefault(node.id(), 0L))

@@ -28,7 +28,7 @@ public record Download(String fileName, String contentType, OptionalLong size, I
     public static Download of(Path file) throws IOException {
         var size = Files.size(file);
         var name = file.getFileName().toString();
-        var stream = new FirstBytes(Files.newInputStream(file), size);
+        var stream = new FirstBytesInputStream(Files.newInputStream(file), size);
         return new Download(name, "application/octet-stream", OptionalLong.of(size), stream);
     }
 

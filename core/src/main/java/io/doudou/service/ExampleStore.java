@@ -140,25 +140,25 @@ public final class ExampleStore<K, V> {
 
     private K newKey() {
         do {
-            last = following(last);
+            last = successor(last);
         } while (changes.containsKey(last));
         return last;
     }
 
     @SuppressWarnings("unchecked") // The next key has the type of the one before.
-    private static <K> K following(K key) {
+    private static <K> K successor(K key) {
         return (K)
                 switch (key) {
                     case Long number -> number + 1;
                     case Integer number -> number + 1;
                     case UUID id ->
                             new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() + 1);
-                    default -> following(key.toString());
+                    default -> successor(key.toString());
                 };
     }
 
     /** Increments the digits of a string, wherever they are, so that it keeps its format. */
-    private static String following(String text) {
+    private static String successor(String text) {
         var letters = text.toCharArray();
         int first = -1;
         for (int i = letters.length - 1; i >= 0; i--) {

@@ -22,7 +22,7 @@ final class ProducedSource<T> implements Source<T> {
     private final Queue<Event<T>> made = new ConcurrentLinkedQueue<>();
 
     /** Values in {@link #made}. */
-    private final AtomicInteger untaken = new AtomicInteger();
+    private final AtomicInteger pendingCount = new AtomicInteger();
 
     private volatile int ahead;
     private volatile @Nullable Thread thread;
@@ -80,7 +80,7 @@ final class ProducedSource<T> implements Source<T> {
         if (next == null) {
             next = awaitNext();
         }
-        if (untaken.decrementAndGet() == ahead / 2) {
+        if (pendingCount.decrementAndGet() == ahead / 2) {
             LockSupport.unpark(thread);
         }
         return closed ? new End<>(null) : next;
@@ -113,7 +113,7 @@ final class ProducedSource<T> implements Source<T> {
     /** Adds a value; returns when the reader has taken it, or the prefetch buffer has space. */
     private void put(T value) throws InterruptedException {
         offer(new Value<>(value));
-        if (untaken.get() > ahead) {
+        if (pendingCount.get() > ahead) {
             awaitSpace();
         }
         if (closed) {
@@ -123,7 +123,7 @@ final class ProducedSource<T> implements Source<T> {
 
     /** Waits until half of the buffer is free, so that both sides work in larger batches. */
     private void awaitSpace() throws InterruptedException {
-        while (untaken.get() > ahead / 2 && !closed) {
+        while (pendingCount.get() > ahead / 2 && !closed) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
@@ -133,7 +133,7 @@ final class ProducedSource<T> implements Source<T> {
 
     private boolean offer(Event<T> event) {
         made.add(event);
-        untaken.incrementAndGet();
+        pendingCount.incrementAndGet();
         LockSupport.unpark(reader);
         return closed;
     }

@@ -1,7 +1,7 @@
 /**
  * Streams of values, as parameters and results of methods.
  *
- * <p>Independent of the protocol. Sees {@code call} and {@code fault}. Begin with {@link
+ * <p>Independent of the protocol. Uses {@code call} and {@code fault}. Begin with {@link
  * io.doudou.stream.Source}.
  */
 @NullMarked

@@ -47,7 +47,7 @@ public final class Worker implements AutoCloseable {
     private final Ticker ticker;
 
     // Guarded by this.
-    private Thread.Builder kind = Thread.ofVirtual();
+    private Thread.Builder threadBuilder = Thread.ofVirtual();
     private Task end = () -> {};
     private @Nullable Thread thread;
     private boolean closed;
@@ -76,7 +76,7 @@ public final class Worker implements AutoCloseable {
 
     /** Uses a daemon platform thread instead of a virtual one; to be called before the start. */
     public synchronized Worker onPlatformThread() {
-        kind = Thread.ofPlatform().daemon();
+        threadBuilder = Thread.ofPlatform().daemon();
         return this;
     }
 
@@ -91,8 +91,8 @@ public final class Worker implements AutoCloseable {
 
     /** Starts the thread. Does nothing when it was started before, or the worker is closed. */
     public synchronized void start() {
-        if (thread == null && !closed && owner.isAdded(this)) {
-            var started = kind.name("doudou-" + name).unstarted(this::run);
+        if (thread == null && !closed && owner.tryAdd(this)) {
+            var started = threadBuilder.name("doudou-" + name).unstarted(this::run);
             try {
                 started.start();
                 thread = started;
@@ -180,7 +180,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private void run() {
-        while (isToGoOn()) {
+        while (shouldContinue()) {
             try {
                 task.run();
                 succeeded();
@@ -194,7 +194,7 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Only closing ends a worker, so an interrupt by the task itself is ignored. */
-    private synchronized boolean isToGoOn() {
+    private synchronized boolean shouldContinue() {
         if (!closed) {
             Thread.interrupted();
         }
@@ -245,7 +245,7 @@ public final class Worker implements AutoCloseable {
     private static String text(Throwable failure) {
         try {
             return failure.toString();
-        } catch (Throwable speechless) {
+        } catch (Throwable unprintable) {
             return failure.getClass().getName();
         }
     }

@@ -67,7 +67,7 @@ public final class Workers implements AutoCloseable {
     }
 
     /** Adds a starting worker; returns false if this group is closed. */
-    synchronized boolean isAdded(Worker worker) {
+    synchronized boolean tryAdd(Worker worker) {
         return !closed && running.add(worker);
     }
 

@@ -1,5 +1,5 @@
 /**
- * Clocks, which are passed to constructors, so that tests can move time. Sees nothing but the JDK.
+ * Clocks, which are passed to constructors, so that tests can move time. Uses nothing but the JDK.
  * Begin with {@link io.doudou.time.Ticker}.
  */
 @NullMarked

@@ -16,14 +16,14 @@ final class MemoryLine implements Talk.Line {
      *
      * @param whenLost runs when the other side has closed
      */
-    void lead(Talk to, Runnable whenLost) {
+    void connect(Talk to, Runnable whenLost) {
         this.other = to;
         this.whenLost = whenLost;
     }
 
     @Override
-    public void say(Said said) {
-        Objects.requireNonNull(other).heard(said);
+    public void say(Said frame) {
+        Objects.requireNonNull(other).heard(frame);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class MemoryTransport implements Transport {
 
     private static final String SCHEME = "memory:";
 
-    private final Map<String, MemoryArrivals> listening = new ConcurrentHashMap<>();
+    private final Map<String, MemoryListener> listening = new ConcurrentHashMap<>();
     private final AtomicInteger names = new AtomicInteger();
     private final MessageBudget budget = MessageBudget.ofMemory();
     private final Ticker ticker;
@@ -36,7 +36,7 @@ final class MemoryTransport implements Transport {
     public Arrivals listen(String address, Answerer answerer) {
         requireOpen();
         var name = address.isEmpty() ? SCHEME + names.incrementAndGet() : address;
-        var arrivals = new MemoryArrivals(name, answerer, budget, ticker, listening::remove);
+        var arrivals = new MemoryListener(name, answerer, budget, ticker, listening::remove);
         if (listening.putIfAbsent(name, arrivals) != null) {
             throw new IllegalArgumentException("there is a listener at " + name + " already");
         }
@@ -51,10 +51,11 @@ final class MemoryTransport implements Transport {
     public Message call(String address, Message request, Duration limit) {
         var call = arrivals(address).take(request);
         try {
-            return call.answer().get(limit.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
+            return call.response().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException timedOut) {
             call.cancel();
-            throw new Unknown(address + ": no response within " + Durations.format(limit), late);
+            throw new Unknown(
+                    address + ": no response within " + Durations.format(limit), timedOut);
         } catch (ExecutionException failed) {
             throw new Unknown(address + ": the call failed there", failed.getCause());
         } catch (InterruptedException interrupted) {
@@ -64,7 +65,7 @@ final class MemoryTransport implements Transport {
         }
     }
 
-    private MemoryArrivals arrivals(String address) {
+    private MemoryListener arrivals(String address) {
         requireOpen();
         var arrivals = listening.get(address);
         if (arrivals == null) {
@@ -81,7 +82,7 @@ final class MemoryTransport implements Transport {
     @Override
     public void close() {
         closed = true;
-        listening.values().forEach(MemoryArrivals::close);
+        listening.values().forEach(MemoryListener::close);
     }
 
     private void requireOpen() {
@@ -91,7 +92,7 @@ final class MemoryTransport implements Transport {
     }
 
     /** A running call with its thread. */
-    record Running(CompletableFuture<Message> answer, Thread thread) {
+    record Running(CompletableFuture<Message> response, Thread thread) {
 
         void cancel() {
             thread.interrupt();

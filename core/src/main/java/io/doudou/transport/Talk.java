@@ -43,7 +43,7 @@ public final class Talk implements Conversation {
          * @throws ServiceException when the other side cannot be reached any more
          * @throws IllegalArgumentException when it is too large
          */
-        void say(Said said);
+        void say(Said frame);
 
         /** The other side closed, failed or vanished. Called once at most, by any thread. */
         void lost();
@@ -54,7 +54,7 @@ public final class Talk implements Conversation {
 
     private static final Logger LOG = System.getLogger(Talk.class.getName());
 
-    private final String what;
+    private final String label;
     private final Line line;
     private final MessageBudget budget;
     private final Ticker ticker;
@@ -73,30 +73,30 @@ public final class Talk implements Conversation {
     private boolean isPeerEnded;
 
     // The state of this side: the sizes of messages that the other one has not read.
-    private final Queue<Integer> underWay = new ArrayDeque<>();
-    private long underWayBytes;
+    private final Queue<Integer> inFlight = new ArrayDeque<>();
+    private long inFlightBytes;
     private long sentCount;
     private boolean isEndSent;
 
-    private boolean unwanted;
+    private boolean isPeerDone;
     private boolean isProtocolError;
     private boolean closed;
     private long lastFrameNanos;
     private @Nullable ServiceException failure;
 
     /** Creates one side of a new stream that uses the process-wide memory budget. */
-    public Talk(String what, Line line, Ticker ticker) {
-        this(what, line, MessageBudget.ofMemory(), ticker);
+    public Talk(String label, Line line, Ticker ticker) {
+        this(label, line, MessageBudget.ofMemory(), ticker);
     }
 
     /**
      * Creates one side of a new stream.
      *
-     * @param what the prefix of error messages: {@code the stream with shop}
+     * @param label the prefix of error messages: {@code the stream with shop}
      * @param budget limits the unread messages of all streams; a stream that exceeds it fails
      */
-    public Talk(String what, Line line, MessageBudget budget, Ticker ticker) {
-        this.what = what;
+    public Talk(String label, Line line, MessageBudget budget, Ticker ticker) {
+        this.label = label;
         this.line = line;
         this.budget = budget;
         this.ticker = ticker;
@@ -106,16 +106,16 @@ public final class Talk implements Conversation {
     // Called by the transport.
 
     /** Handles a frame of the other side. Never blocks. */
-    public void heard(Said said) {
+    public void heard(Said frame) {
         change(
                 () -> {
                     lastFrameNanos = ticker.nanos();
-                    switch (said) {
+                    switch (frame) {
                         case Said.Item(var number, var message) -> item(number, message);
-                        case Said.Taken(var count) -> taken(count);
+                        case Said.Taken(var count) -> acknowledged(count);
                         case Said.End(var count) -> ended(count);
                         case Said.Done(var count) -> {
-                            unwanted = true;
+                            isPeerDone = true;
                             ended(count);
                         }
                         case Said.Left() -> failed("left");
@@ -126,13 +126,13 @@ public final class Talk implements Conversation {
     }
 
     /** The other side sent an invalid frame, which ends the stream. Never blocks. */
-    public void nonsense(String how) {
-        change(() -> protocolError(how));
+    public void nonsense(String description) {
+        change(() -> protocolError(description));
     }
 
     /** The connection to the other side has failed. Never blocks. */
-    public void broken(ServiceException why) {
-        change(() -> fail(why));
+    public void broken(ServiceException cause) {
+        change(() -> fail(cause));
     }
 
     private void change(Runnable change) {
@@ -153,9 +153,9 @@ public final class Talk implements Conversation {
     }
 
     /** The transport closes the stream, and the other side is told. Never blocks. */
-    public void abandoned(ServiceException why) {
-        tell(new Said.Left());
-        broken(why);
+    public void abandoned(ServiceException cause) {
+        sendQuietly(new Said.Left());
+        broken(cause);
     }
 
     /** The time since the last frame of the other side. */
@@ -177,7 +177,7 @@ public final class Talk implements Conversation {
         } else if (unread.size() >= WINDOW_MESSAGES || unreadBytes >= WINDOW_BYTES) {
             protocolError("sends more than the window allows");
         } else if (!budget.tryTake(message, unread.isEmpty())) {
-            LOG.log(Level.WARNING, what + " ends: unread messages take too much memory");
+            LOG.log(Level.WARNING, label + " ends: unread messages take too much memory");
             protocolError("sends more than fits into memory");
         } else {
             arrivedCount = number;
@@ -186,9 +186,9 @@ public final class Talk implements Conversation {
         }
     }
 
-    private void taken(long count) {
-        while (!underWay.isEmpty() && sentCount - underWay.size() < count) {
-            underWayBytes -= underWay.remove();
+    private void acknowledged(long count) {
+        while (!inFlight.isEmpty() && sentCount - inFlight.size() < count) {
+            inFlightBytes -= inFlight.remove();
         }
     }
 
@@ -202,19 +202,19 @@ public final class Talk implements Conversation {
     }
 
     /** Fails the stream; the other side is notified when this side closes. */
-    private void protocolError(String how) {
+    private void protocolError(String description) {
         isProtocolError |= failure == null;
-        failed(how);
+        failed(description);
     }
 
-    private void failed(String how) {
-        fail(new Unknown(what + ": the other side " + how));
+    private void failed(String description) {
+        fail(new Unknown(label + ": the other side " + description));
     }
 
     /** After the end nothing can fail. */
-    private void fail(ServiceException why) {
-        if (failure == null && !(isPeerEnded && (isEndSent || unwanted))) {
-            failure = why;
+    private void fail(ServiceException cause) {
+        if (failure == null && !(isPeerEnded && (isEndSent || isPeerDone))) {
+            failure = cause;
         }
     }
 
@@ -222,44 +222,46 @@ public final class Talk implements Conversation {
 
     @Override
     public boolean send(Message message) {
-        var item = admitted(message);
+        var item = reserve(message);
         if (item == null) {
             return false;
         }
         try {
-            bring(item);
+            sendFrame(item);
             return true;
         } catch (IllegalArgumentException tooLarge) {
-            leave(new Said.Failed("a message is too large"));
+            closeWith(new Said.Failed("a message is too large"));
             throw tooLarge;
         }
     }
 
-    private void bring(Said said) {
+    private void sendFrame(Said frame) {
         try {
-            line.say(said);
-        } catch (ServiceException away) {
-            broken(away);
-            throw new Unknown(what + ": " + away.getMessage(), away);
+            line.say(frame);
+        } catch (ServiceException unreachable) {
+            broken(unreachable);
+            throw new Unknown(label + ": " + unreachable.getMessage(), unreachable);
         }
     }
 
     /** Waits for space, and numbers the message; null when the other side reads no more. */
-    private Said.@Nullable Item admitted(Message message) {
+    private Said.@Nullable Item reserve(Message message) {
         lock.lock();
         try {
-            await(writable, () -> hasSpace() || closed || isEndSent || unwanted || failure != null);
+            await(
+                    writable,
+                    () -> hasSpace() || closed || isEndSent || isPeerDone || failure != null);
             requireOpen();
             if (isEndSent) {
-                throw new IllegalStateException(what + ": cannot send after end()");
+                throw new IllegalStateException(label + ": cannot send after end()");
             }
-            if (unwanted) {
+            if (isPeerDone) {
                 return null;
             }
             throwFailure();
             var bytes = message.bodyBytes();
-            underWay.add(bytes);
-            underWayBytes += bytes;
+            inFlight.add(bytes);
+            inFlightBytes += bytes;
             return new Said.Item(++sentCount, message);
         } finally {
             lock.unlock();
@@ -267,7 +269,7 @@ public final class Talk implements Conversation {
     }
 
     private boolean hasSpace() {
-        return underWay.size() < WINDOW_MESSAGES && underWayBytes < WINDOW_BYTES;
+        return inFlight.size() < WINDOW_MESSAGES && inFlightBytes < WINDOW_BYTES;
     }
 
     @Override
@@ -276,7 +278,7 @@ public final class Talk implements Conversation {
         lock.lock();
         try {
             requireOpen();
-            if (isEndSent || unwanted) {
+            if (isEndSent || isPeerDone) {
                 return;
             }
             throwFailure();
@@ -285,7 +287,7 @@ public final class Talk implements Conversation {
         } finally {
             lock.unlock();
         }
-        bring(last);
+        sendFrame(last);
     }
 
     @Override
@@ -310,7 +312,7 @@ public final class Talk implements Conversation {
             lock.unlock();
         }
         if (toAcknowledge > 0) {
-            tell(new Said.Taken(toAcknowledge));
+            sendQuietly(new Said.Taken(toAcknowledge));
         }
         return next;
     }
@@ -331,19 +333,19 @@ public final class Talk implements Conversation {
 
     @Override
     public void close() {
-        leave(new Said.Left());
+        closeWith(new Said.Left());
     }
 
     /** Runs the handler of a stream until it returns, which ends the stream. Throws nothing. */
     public void answer(Transport.Answerer answerer, Message opening) {
         try {
             answerer.converse(opening, this);
-            leave(new Said.Done(said()));
+            closeWith(new Said.Done(sentCount()));
         } catch (Throwable failure) {
             // An Error ends this stream only. Exceptions after the other side has gone are a
             // consequence of that.
-            LOG.log(isOver() ? Level.DEBUG : Level.ERROR, what + " failed", failure);
-            leave(new Said.Failed(failure.toString()));
+            LOG.log(isOver() ? Level.DEBUG : Level.ERROR, label + " failed", failure);
+            closeWith(new Said.Failed(failure.toString()));
         }
     }
 
@@ -356,7 +358,7 @@ public final class Talk implements Conversation {
         }
     }
 
-    private long said() {
+    private long sentCount() {
         lock.lock();
         try {
             return sentCount;
@@ -365,17 +367,17 @@ public final class Talk implements Conversation {
         }
     }
 
-    private void leave(Said last) {
-        boolean isNews;
+    private void closeWith(Said last) {
+        boolean shouldNotify;
         lock.lock();
         try {
             if (closed) {
                 return;
             }
             closed = true;
-            isNews =
+            shouldNotify =
                     isProtocolError
-                            || (failure == null && !(isPeerEnded && isEndSent) && !unwanted);
+                            || (failure == null && !(isPeerEnded && isEndSent) && !isPeerDone);
             unread.forEach(budget::giveBack);
             unread.clear();
             readable.signalAll();
@@ -383,24 +385,24 @@ public final class Talk implements Conversation {
         } finally {
             lock.unlock();
         }
-        if (isNews) {
-            tell(last);
+        if (shouldNotify) {
+            sendQuietly(last);
         }
         line.closed();
     }
 
     /** Sends a frame; a failure breaks the stream, but is not thrown. */
-    private void tell(Said said) {
+    private void sendQuietly(Said frame) {
         try {
-            line.say(said);
-        } catch (ServiceException away) {
-            broken(away);
+            line.say(frame);
+        } catch (ServiceException unreachable) {
+            broken(unreachable);
         }
     }
 
     private void requireOpen() {
         if (closed) {
-            throw new IllegalStateException(what + " is closed");
+            throw new IllegalStateException(label + " is closed");
         }
     }
 
@@ -417,13 +419,13 @@ public final class Talk implements Conversation {
         try {
             while (!isReady.getAsBoolean()) {
                 if (leftNanos <= 0) {
-                    throw new Cancelled(what + ": the deadline passed while waiting");
+                    throw new Cancelled(label + ": the deadline passed while waiting");
                 }
                 leftNanos = condition.awaitNanos(leftNanos);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new Cancelled(what + ": interrupted", interrupted);
+            throw new Cancelled(label + ": interrupted", interrupted);
         }
     }
 }

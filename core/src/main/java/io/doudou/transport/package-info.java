@@ -4,7 +4,7 @@
  *
  * <p>{@link io.doudou.transport.Transport} is the contract; it sends {@link
  * io.doudou.broker.Message}s and knows no services. {@link io.doudou.transport.Talk} implements
- * bidirectional streams for all of them. Sees {@code broker}, {@code call}, {@code fault}, {@code
+ * bidirectional streams for all of them. Uses {@code broker}, {@code call}, {@code fault}, {@code
  * option}, {@code task} and {@code time}. Begin with {@code Transport}.
  */
 @NullMarked

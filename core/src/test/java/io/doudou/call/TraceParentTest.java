@@ -60,7 +60,7 @@ class TraceParentTest {
                 "cc-" + TRACE + "-" + SPAN + "-01.more",
                 " 00-" + TRACE + "-" + SPAN + "-01"
             })
-    void whatIsNotValidIsNoParent(String header) {
+    void anInvalidHeaderIsNotParsed(String header) {
         assertThat(TraceParent.parse(header)).isEmpty();
     }
 }

@@ -70,7 +70,7 @@ class JsonPartsTest {
                 "{\"a\":01}",
                 "nul"
             })
-    void whatIsNoObjectIsRefused(String broken) {
+    void anythingButAValidObjectIsRefused(String broken) {
         assertThatThrownBy(() -> JsonParts.ofObject(json(broken)))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -79,7 +79,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void aCheckIsSilentWhereTheValueItselfWasWrong() {
+    void constraintsAreSkippedForAValueOfTheWrongType() {
         read("{\"column\": 5, \"size\": 1, \"parts\": [1, 2, 3, 4]}");
         assertThat(problems.list())
                 .extracting(Problem::name)

@@ -80,7 +80,7 @@ class JsonStrictnessTest {
                 "[1]\u0000",
                 "\u0000[1]"
             })
-    void whatIsNoJsonIsOneProblem(String text) {
+    void invalidJsonIsOneProblem(String text) {
         var problems = problemsOf(text.getBytes(UTF_8));
         assertThat(problems).hasSize(1);
         assertThat(problems.getFirst().name()).isEqualTo("body");

@@ -133,7 +133,7 @@ class ScalarTest {
         "2026-11-22T09:30:00.5+18:01, 2026-11-21T15:29:00.500Z",
         "2026-11-22T09:30:00+18:00, 2026-11-21T15:30:00Z"
     })
-    void aMomentMayHaveEveryOffsetOfItsFormat(String text, Instant moment) {
+    void anInstantMayHaveAnyRfc3339Offset(String text, Instant moment) {
         assertThat(Scalar.INSTANT.parse(text)).isEqualTo(moment);
     }
 

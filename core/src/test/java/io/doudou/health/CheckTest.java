@@ -48,7 +48,7 @@ class CheckTest {
 
     @Test
     void aPingFailsWithItsException() {
-        assertThatThrownBy(() -> look(Check.ping("db", () -> failWith("no table"))))
+        assertThatThrownBy(() -> run(Check.ping("db", () -> failWith("no table"))))
                 .hasMessage("no table");
     }
 
@@ -57,9 +57,9 @@ class CheckTest {
         var server = listening();
         var check = Check.tcp("db", "127.0.0.1", server.getLocalPort());
 
-        assertThatCode(() -> look(check)).doesNotThrowAnyException();
+        assertThatCode(() -> run(check)).doesNotThrowAnyException();
         server.close();
-        assertThatThrownBy(() -> look(check))
+        assertThatThrownBy(() -> run(check))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("127.0.0.1:" + server.getLocalPort());
     }
@@ -67,9 +67,9 @@ class CheckTest {
     @Test
     void aUrlIsUpWhenItsResponseIsSuccessful() throws Exception {
         try (var server = listening()) {
-            answerOnce(server, "204 No Content");
+            respondOnce(server, "204 No Content");
 
-            assertThatCode(() -> look(http(server))).doesNotThrowAnyException();
+            assertThatCode(() -> run(http(server))).doesNotThrowAnyException();
         }
     }
 
@@ -77,9 +77,9 @@ class CheckTest {
     void aUrlThatRedirectsOrFailsIsDown() throws Exception {
         for (var status : List.of("302 Found", "404 Not Found", "503 Service Unavailable")) {
             try (var server = listening()) {
-                answerOnce(server, status);
+                respondOnce(server, status);
 
-                assertThatThrownBy(() -> look(http(server)))
+                assertThatThrownBy(() -> run(http(server)))
                         .hasMessageStartingWith("GET http://127.0.0.1")
                         .hasMessageEndingWith("the response was " + status.substring(0, 3));
             }
@@ -89,10 +89,10 @@ class CheckTest {
     @Test
     void failuresShowNoPassword() throws Exception {
         try (var server = listening()) {
-            answerOnce(server, "503 Service Unavailable");
+            respondOnce(server, "503 Service Unavailable");
             var address = URI.create("http://ann:secret@127.0.0.1:" + server.getLocalPort());
 
-            assertThatThrownBy(() -> look(Check.http("rates", address)))
+            assertThatThrownBy(() -> run(Check.http("rates", address)))
                     .hasMessageStartingWith("GET http://******@127.0.0.1");
         }
         assertThatIllegalArgumentException()
@@ -103,7 +103,7 @@ class CheckTest {
     @Test
     void aUrlThatNeverRespondsTimesOut() throws Exception {
         try (var server = listening()) {
-            assertThatThrownBy(() -> look(http(server).within(Duration.ofMillis(50))))
+            assertThatThrownBy(() -> run(http(server).within(Duration.ofMillis(50))))
                     .hasMessageContaining("timed out");
         }
     }
@@ -117,8 +117,8 @@ class CheckTest {
 
     @Test
     void aHostIsUpWhenItsNameIsKnown() {
-        assertThatCode(() -> look(Check.dns("dns", "localhost"))).doesNotThrowAnyException();
-        assertThatThrownBy(() -> look(Check.dns("dns", "nowhere.invalid")))
+        assertThatCode(() -> run(Check.dns("dns", "localhost"))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> run(Check.dns("dns", "nowhere.invalid")))
                 .hasMessage("the host \"nowhere.invalid\" is unknown");
     }
 
@@ -126,9 +126,9 @@ class CheckTest {
     void aRegistryIsUpWhenItResponds() {
         var registry = Registry.inMemory();
 
-        assertThatCode(() -> look(Check.registry(), registry)).doesNotThrowAnyException();
+        assertThatCode(() -> run(Check.registry(), registry)).doesNotThrowAnyException();
         registry.close();
-        assertThatThrownBy(() -> look(Check.registry(), registry))
+        assertThatThrownBy(() -> run(Check.registry(), registry))
                 .isInstanceOf(IllegalStateException.class);
     }
 
@@ -136,12 +136,12 @@ class CheckTest {
     void aRegistrationIsUpWhileTheRegistryKnowsTheOwnNode() {
         try (var registry = Registry.inMemory()) {
             registry.register(OWN);
-            assertThatCode(() -> look(Check.registration(), registry, OWN))
+            assertThatCode(() -> run(Check.registration(), registry, OWN))
                     .doesNotThrowAnyException();
 
             registry.deregister(OWN);
             registry.register(OWN.withNodes(List.of(new Node("other", "http://b:1", Map.of()))));
-            assertThatThrownBy(() -> look(Check.registration(), registry, OWN))
+            assertThatThrownBy(() -> run(Check.registration(), registry, OWN))
                     .hasMessage("the registry does not know this node of usersvc");
         }
     }
@@ -149,7 +149,7 @@ class CheckTest {
     @Test
     void aProgramThatAnnouncesNothingHasNoRegistration() {
         try (var registry = Registry.inMemory()) {
-            assertThatThrownBy(() -> look(Check.registration(), registry))
+            assertThatThrownBy(() -> run(Check.registration(), registry))
                     .hasMessage("this program announces no service");
         }
     }
@@ -168,7 +168,7 @@ class CheckTest {
         return Check.http("rates", address).within(Duration.ofMinutes(1));
     }
 
-    private static void answerOnce(ServerSocket server, String status) {
+    private static void respondOnce(ServerSocket server, String status) {
         Thread.startVirtualThread(
                 () -> {
                     try (var connection = server.accept()) {
@@ -183,14 +183,13 @@ class CheckTest {
                 });
     }
 
-    private static void look(Check check) throws Exception {
+    private static void run(Check check) throws Exception {
         try (var registry = Registry.inMemory()) {
-            look(check, registry);
+            run(check, registry);
         }
     }
 
-    private static void look(Check check, Registry registry, Service... announced)
-            throws Exception {
+    private static void run(Check check, Registry registry, Service... announced) throws Exception {
         check.inspection().look(new Surroundings(check.limit(), registry, List.of(announced)));
     }
 }

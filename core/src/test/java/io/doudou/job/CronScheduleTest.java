@@ -77,7 +77,7 @@ class CronScheduleTest {
                 "0 0 * * * *",
                 ""
             })
-    void whatMakesNoSenseIsRefused(String expression) {
+    void anInvalidExpressionIsRefused(String expression) {
         assertThatThrownBy(() -> Schedule.cron(expression, VIENNA))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -78,7 +78,7 @@ class SettingsTest {
     }
 
     @Test
-    void theEnvironmentNamesTheSpecialFileBeforeTheGeneralOneDoes() throws IOException {
+    void gddEnvFromTheEnvironmentOverridesThatInDotEnv() throws IOException {
         write(".env", "GDD_ENV=test\n");
         write(".env.test", "GDD_PORT=1\n");
         write(".env.prod", "GDD_PORT=2\n");
@@ -99,7 +99,7 @@ class SettingsTest {
     }
 
     @Test
-    void theNameOfTheSpecialFileCannotLeaveTheFolder() {
+    void gddEnvCannotEscapeTheFolder() {
         assertThatThrownBy(() -> load(Map.of("GDD_ENV", "../secret")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("GDD_ENV is \"../secret\" (from the environment)");
@@ -227,9 +227,9 @@ class SettingsTest {
 
     @Test
     void secretsAreShownNowhere() {
-        var choosy = PASS.where(text -> text.length() > 3, "longer than three characters");
+        var constrained = PASS.where(text -> text.length() > 3, "longer than three characters");
         var settings = load(Map.of("GDD_MANAGE_PASS", "abc"));
-        assertThatThrownBy(() -> settings.get(choosy))
+        assertThatThrownBy(() -> settings.get(constrained))
                 .hasMessage(
                         "GDD_MANAGE_PASS is the secret value (from the environment), but must be"
                                 + " longer than three characters");

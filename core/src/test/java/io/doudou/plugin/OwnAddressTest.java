@@ -2,7 +2,7 @@ package io.doudou.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.plugin.OwnAddress.Place;
+import io.doudou.plugin.OwnAddress.InterfaceAddress;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,43 +11,45 @@ import java.util.List;
 
 class OwnAddressTest {
 
-    private static final Place DOCKER = new Place(ip("172.17.0.1"), 3, false, false, true);
-    private static final Place PUBLIC = new Place(ip("203.0.113.5"), 2, true, true, false);
+    private static final InterfaceAddress DOCKER =
+            new InterfaceAddress(ip("172.17.0.1"), 3, false, false, true);
+    private static final InterfaceAddress PUBLIC =
+            new InterfaceAddress(ip("203.0.113.5"), 2, true, true, false);
 
     @Test
     void theAddressOfTheDefaultRouteComesBeforeThatOfABridgeForContainers() {
-        var lan = new Place(ip("192.168.1.20"), 4, true, true, false);
+        var lan = new InterfaceAddress(ip("192.168.1.20"), 4, true, true, false);
         assertThat(first(DOCKER, lan)).isEqualTo(lan.address());
         assertThat(first(DOCKER, PUBLIC)).isEqualTo(PUBLIC.address());
     }
 
     @Test
     void aPrivateNetworkBesideThePublicOneIsPreferred() {
-        var cloud = new Place(ip("10.1.2.3"), 4, false, true, false);
+        var cloud = new InterfaceAddress(ip("10.1.2.3"), 4, false, true, false);
         assertThat(first(DOCKER, PUBLIC, cloud)).isEqualTo(cloud.address());
     }
 
     @Test
     void aMachineWithIp6OnlyHasTheAddressOfItsIp6Route() {
-        var ip6 = new Place(ip("fd00::5"), 2, true, true, false);
+        var ip6 = new InterfaceAddress(ip("fd00::5"), 2, true, true, false);
         assertThat(first(DOCKER, ip6)).isEqualTo(ip6.address());
     }
 
     @Test
     void whereBothKindsHaveADefaultRouteIp4ComesFirst() {
-        var ip6 = new Place(ip("fd00::5"), 2, true, true, false);
+        var ip6 = new InterfaceAddress(ip("fd00::5"), 2, true, true, false);
         assertThat(first(ip6, PUBLIC)).isEqualTo(PUBLIC.address());
     }
 
     @Test
     void withoutADefaultRouteANetworkComesBeforeABridge() {
-        var network = new Place(ip("10.1.2.3"), 9, false, false, false);
+        var network = new InterfaceAddress(ip("10.1.2.3"), 9, false, false, false);
         assertThat(first(DOCKER, network)).isEqualTo(network.address());
         assertThat(first(DOCKER)).isEqualTo(DOCKER.address());
     }
 
     @Test
-    void theDefaultRouteIsTheOneWithTheLowestMetricThatRefusesNothing() {
+    void theDefaultRouteHasTheLowestMetricAndIsNoRejectRoute() {
         var ip4 =
                 List.of(
                         "Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT",
@@ -69,12 +71,12 @@ class OwnAddressTest {
     }
 
     @Test
-    void aServerOnThisMachineSaysNothingAboutTheAddressForOthers() {
+    void aLoopbackServerYieldsNoAddress() {
         assertThat(OwnAddress.seenBy("127.0.0.1", 9)).isEmpty();
     }
 
-    private static InetAddress first(Place... places) {
-        return OwnAddress.ordered(List.of(places)).getFirst();
+    private static InetAddress first(InterfaceAddress... candidates) {
+        return OwnAddress.ordered(List.of(candidates)).getFirst();
     }
 
     private static InetAddress ip(String text) {

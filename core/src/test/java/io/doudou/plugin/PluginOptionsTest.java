@@ -60,7 +60,7 @@ class PluginOptionsTest {
         "60s,    ,  60000, 20000",
         "60s, 5s,   60000, 5000"
     })
-    void aLeaseIsWholeWhicheverOfItsSettingsIsChosen(
+    void anUnsetTtlOrIntervalIsDerivedFromTheOther(
             @Nullable String ttl, @Nullable String interval, long ttlMillis, long intervalMillis) {
         var environment = new HashMap<String, String>();
         environment.put("GDD_REGISTER_TTL", Objects.requireNonNullElse(ttl, ""));

@@ -85,9 +85,9 @@ class SelectorTest {
     @Test
     void aCachedRoundContinuesLikeAComputedOne() {
         var weights = new int[] {6, 4, 2};
-        var playing = new Turns(weights, new long[3]);
+        var playing = new WeightedSequence(weights, new long[3]);
         for (int i = 0; i < 20; i++) {
-            var computing = new Turns(weights, playing.credits());
+            var computing = new WeightedSequence(weights, playing.credits());
             assertThat(playing.next()).isEqualTo(computing.next());
             assertThat(playing.credits()).isEqualTo(computing.credits());
         }

@@ -19,22 +19,22 @@ import java.util.List;
 @Timeout(20)
 class TalkTest {
 
-    private final Heard line = new Heard();
+    private final RecordingLine line = new RecordingLine();
     private final Talk talk = new Talk("the talk", line, Ticker.system());
 
     /** Records the frames sent; fails once it is cut. */
-    private static final class Heard implements Talk.Line {
-        private final List<Said> said = new ArrayList<>();
+    private static final class RecordingLine implements Talk.Line {
+        private final List<Said> frames = new ArrayList<>();
         private int lost;
         private int closed;
-        private boolean isCut;
+        private boolean isBroken;
 
         @Override
         public void say(Said next) {
-            if (isCut) {
+            if (isBroken) {
                 throw new Unreachable("the line is cut");
             }
-            said.add(next);
+            frames.add(next);
         }
 
         @Override
@@ -62,7 +62,7 @@ class TalkTest {
                 .hasMessage("the talk: the other side sent message 3 after message 1");
         assertThat(line.lost).isEqualTo(1);
         talk.close();
-        assertThat(line.said).containsExactly(new Said.Left());
+        assertThat(line.frames).containsExactly(new Said.Left());
     }
 
     @Test
@@ -100,8 +100,8 @@ class TalkTest {
     void unreadMessagesOfAllStreamsTogetherAreLimited() {
         var budget = new MessageBudget(1000);
         var large = new Said.Item(1, Message.of(new byte[600]));
-        var first = new Talk("the first talk", new Heard(), budget, Ticker.system());
-        var second = new Talk("the second talk", new Heard(), budget, Ticker.system());
+        var first = new Talk("the first talk", new RecordingLine(), budget, Ticker.system());
+        var second = new Talk("the second talk", new RecordingLine(), budget, Ticker.system());
         first.heard(large);
         second.heard(large);
         assertThatThrownBy(second::receive)
@@ -109,10 +109,10 @@ class TalkTest {
                 .hasMessageContaining("more than fits into memory");
 
         assertThat(first.receive()).isEqualTo(large.message());
-        var third = new Talk("the third talk", new Heard(), budget, Ticker.system());
+        var third = new Talk("the third talk", new RecordingLine(), budget, Ticker.system());
         third.heard(large);
         third.close();
-        var fourth = new Talk("the fourth talk", new Heard(), budget, Ticker.system());
+        var fourth = new Talk("the fourth talk", new RecordingLine(), budget, Ticker.system());
         fourth.heard(large);
         assertThat(fourth.receive()).isEqualTo(large.message());
     }
@@ -123,7 +123,7 @@ class TalkTest {
             talk.heard(item(i));
             talk.receive();
         }
-        assertThat(line.said)
+        assertThat(line.frames)
                 .containsExactly(
                         new Said.Taken(Talk.WINDOW_MESSAGES / 2),
                         new Said.Taken(Talk.WINDOW_MESSAGES));
@@ -132,7 +132,7 @@ class TalkTest {
     @Test
     void aBrokenConnectionEndsTheStreamForTheSender() {
         talk.send(Message.of("1"));
-        line.isCut = true;
+        line.isBroken = true;
         assertThatThrownBy(() -> talk.send(Message.of("2")))
                 .isInstanceOf(Unknown.class)
                 .hasMessage("the talk: the line is cut");
@@ -150,7 +150,7 @@ class TalkTest {
         assertThat(talk.receive()).isNull();
         talk.close();
         talk.close();
-        assertThat(line.said).isEmpty();
+        assertThat(line.frames).isEmpty();
         assertThat(line.lost).isZero();
         assertThat(line.closed).isEqualTo(1);
     }
@@ -161,6 +161,6 @@ class TalkTest {
         talk.end();
         talk.close();
         talk.close();
-        assertThat(line.said).containsExactly(new Said.End(0), new Said.Left());
+        assertThat(line.frames).containsExactly(new Said.End(0), new Said.Left());
     }
 }

@@ -12,7 +12,7 @@ final class BoundCells extends Cells {
     private final PreparedStatement statement;
     private final Dialect dialect;
     private final int[] parameters;
-    private final int rowsTogether;
+    private final int rowsPerInsert;
     private final int rowWidth;
     private int next;
     private int row;
@@ -31,13 +31,13 @@ final class BoundCells extends Cells {
      *
      * @param parameters those of the first row
      */
-    BoundCells(PreparedStatement statement, Dialect dialect, int[] parameters, int rowsTogether)
+    BoundCells(PreparedStatement statement, Dialect dialect, int[] parameters, int rowsPerInsert)
             throws SQLException {
         this.statement = DriverObjects.of(statement);
         this.dialect = dialect;
         this.parameters = parameters;
-        this.rowsTogether = rowsTogether;
-        this.rowWidth = rowsTogether == 1 ? 0 : Arrays.stream(parameters).max().orElse(0);
+        this.rowsPerInsert = rowsPerInsert;
+        this.rowWidth = rowsPerInsert == 1 ? 0 : Arrays.stream(parameters).max().orElse(0);
     }
 
     private int nextParameter() {
@@ -81,7 +81,7 @@ final class BoundCells extends Cells {
     void addRow() throws SQLException {
         next = 0;
         row++;
-        if (row == rowsTogether) {
+        if (row == rowsPerInsert) {
             statement.addBatch();
             row = 0;
         }

@@ -18,7 +18,7 @@ public abstract class ColumnType<T> {
     ColumnType() {}
 
     /** Reads a cell; null when it is {@code NULL}. */
-    abstract @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException;
+    abstract @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException;
 
     /** Binds a value. */
     abstract void set(PreparedStatement statement, int index, T value, Dialect dialect)

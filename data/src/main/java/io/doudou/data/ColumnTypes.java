@@ -145,8 +145,8 @@ public final class ColumnTypes {
 
     private static final class StringType extends ColumnType<String> {
         @Override
-        @Nullable String get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-            return cells.getString(index);
+        @Nullable String get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
+            return resultSet.getString(index);
         }
 
         @Override
@@ -173,8 +173,9 @@ public final class ColumnTypes {
 
     private static final class DecimalType extends ColumnType<BigDecimal> {
         @Override
-        @Nullable BigDecimal get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-            return cells.getBigDecimal(index);
+        @Nullable BigDecimal get(ResultSet resultSet, int index, Dialect dialect)
+                throws SQLException {
+            return resultSet.getBigDecimal(index);
         }
 
         @Override
@@ -201,8 +202,8 @@ public final class ColumnTypes {
 
     private static final class BytesType extends ColumnType<byte[]> {
         @Override
-        byte @Nullable [] get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-            return cells.getBytes(index);
+        byte @Nullable [] get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
+            return resultSet.getBytes(index);
         }
 
         @Override

@@ -28,8 +28,8 @@ final class ConvertedType<S, T> extends ColumnType<T> {
     }
 
     @Override
-    @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-        var value = stored.get(cells, index, dialect);
+    @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
+        var value = stored.get(resultSet, index, dialect);
         return value == null ? null : read.apply(value);
     }
 

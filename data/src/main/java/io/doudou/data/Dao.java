@@ -101,32 +101,33 @@ public abstract class Dao<R, K> {
     }
 
     private List<R> insertBatch(List<R> rows, boolean hasKey) {
-        int together = database.dialect().rowsTogether();
-        int whole = rows.size() - rows.size() % together;
+        int rowsPerInsert = database.dialect().rowsPerInsert();
+        int whole = rows.size() - rows.size() % rowsPerInsert;
         if (whole == 0 || whole == rows.size()) {
-            return insertBatch(rows, hasKey, whole == 0 ? 1 : together);
+            return insertBatch(rows, hasKey, whole == 0 ? 1 : rowsPerInsert);
         }
-        var inserted = new ArrayList<>(insertBatch(rows.subList(0, whole), hasKey, together));
+        var inserted = new ArrayList<>(insertBatch(rows.subList(0, whole), hasKey, rowsPerInsert));
         inserted.addAll(insertBatch(rows.subList(whole, rows.size()), hasKey, 1));
         return inserted;
     }
 
-    private List<R> insertBatch(List<R> rows, boolean hasKey, int together) {
-        var insert = sql.insert(hasKey, together);
+    private List<R> insertBatch(List<R> rows, boolean hasKey, int rowsPerInsert) {
+        var insert = sql.insert(hasKey, rowsPerInsert);
         var dialect = database.dialect();
         return run(
                 connection -> {
                     try (var statement = prepare(connection, insert.sql(), !hasKey)) {
                         var cells =
-                                new BoundCells(statement, dialect, insert.parameters(), together);
+                                new BoundCells(
+                                        statement, dialect, insert.parameters(), rowsPerInsert);
                         return !hasKey && dialect == Dialect.SQLITE
                                 ? insertEach(rows, statement, cells)
-                                : insertTogether(rows, hasKey, statement, cells);
+                                : executeBatch(rows, hasKey, statement, cells);
                     }
                 });
     }
 
-    private List<R> insertTogether(
+    private List<R> executeBatch(
             List<R> rows, boolean hasKey, PreparedStatement statement, BoundCells cells)
             throws SQLException {
         for (var row : rows) {
@@ -237,22 +238,23 @@ public abstract class Dao<R, K> {
 
     private R upsert(R row, List<Column<?>> changed) {
         boolean hasKey = generated.isEmpty() || hasKey(row);
-        var same =
+        var matchColumns =
                 columns.stream()
                         .filter(each -> each.is(hasKey ? Trait.KEY : Trait.UNIQUE))
                         .limit(hasKey ? columns.size() : 1)
                         .toList();
-        if (same.isEmpty()
-                || (same.getFirst().is(Trait.NULLABLE) && !present(row).containsAll(same))) {
+        if (matchColumns.isEmpty()
+                || (matchColumns.getFirst().is(Trait.NULLABLE)
+                        && !present(row).containsAll(matchColumns))) {
             return insert(row);
         }
         return database.transaction(
                 () -> {
                     if (database.dialect() == Dialect.H2
-                            || !tryUpsert(sql.upsert(hasKey, same, changed), row)) {
-                        updateOrInsert(row, same, changed);
+                            || !tryUpsert(sql.upsert(hasKey, matchColumns, changed), row)) {
+                        updateOrInsert(row, matchColumns, changed);
                     }
-                    return find(same, row)
+                    return find(matchColumns, row)
                             .orElseThrow(
                                     () -> new StaleRow("the row was deleted while it was changed"));
                 });
@@ -272,15 +274,15 @@ public abstract class Dao<R, K> {
     }
 
     /** Also for H2, which has no upsert statement that leaves some columns unchanged. */
-    private void updateOrInsert(R row, List<Column<?>> same, List<Column<?>> changed) {
-        if (execute(sql.updateBy(same, changed), row) == 0) {
+    private void updateOrInsert(R row, List<Column<?>> matchColumns, List<Column<?>> changed) {
+        if (execute(sql.updateBy(matchColumns, changed), row) == 0) {
             insert(row);
         }
     }
 
-    private Optional<R> find(List<Column<?>> same, R row) {
+    private Optional<R> find(List<Column<?>> matchColumns, R row) {
         return run(
-                sql.getBy(same),
+                sql.getBy(matchColumns),
                 false,
                 (statement, cells) -> {
                     write(row, cells);
@@ -320,7 +322,7 @@ public abstract class Dao<R, K> {
 
     /** The row with that key; empty when there is none. */
     public final Optional<R> get(K key) {
-        return database.reading(() -> query(key));
+        return database.retryingRead(() -> query(key));
     }
 
     private Optional<R> query(K key) {
@@ -374,17 +376,17 @@ public abstract class Dao<R, K> {
     }
 
     private ByCondition<R> byCondition() {
-        var one = byCondition;
-        if (one == null) {
+        var current = byCondition;
+        if (current == null) {
             var table = table();
             var plain = new PlainStatements(sql, database.dialect(), table.columns());
-            one =
+            current =
                     new ByCondition<>(
                             new RowSearch<>(database, table, plain, this::read),
                             new RowChanges<>(database, table, sql, plain, this::write));
-            byCondition = one;
+            byCondition = current;
         }
-        return one;
+        return current;
     }
 
     /**
@@ -416,9 +418,9 @@ public abstract class Dao<R, K> {
         var order = new ArrayList<OrderField<?>>();
         for (var name : names.split(",", -1)) {
             if (!name.isBlank()) {
-                boolean isDown = name.strip().startsWith("-");
-                var field = field(column(name.strip().substring(isDown ? 1 : 0)));
-                order.add(isDown ? field.desc() : field.asc());
+                boolean isDescending = name.strip().startsWith("-");
+                var field = field(column(name.strip().substring(isDescending ? 1 : 0)));
+                order.add(isDescending ? field.desc() : field.asc());
             }
         }
         return order.toArray(OrderField<?>[]::new);

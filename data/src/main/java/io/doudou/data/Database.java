@@ -78,7 +78,7 @@ public final class Database implements Resource {
      * @throws StatementRefused if a migration fails
      */
     public static Database of(Settings settings) {
-        var address = DatabaseAddress.of(settings).forManyConnections();
+        var address = DatabaseAddress.of(settings).forPool();
         if (settings.get(DatabaseOptions.MIGRATE)) {
             var libraries = Database.class.getClassLoader();
             new Migrations(address, Dialect.ofUrl(address.url()), libraries).apply();
@@ -101,7 +101,7 @@ public final class Database implements Resource {
                     "%s is empty: set it to the JDBC address of the database \"%s\""
                             .formatted(url.key(), name));
         }
-        return open(name, new DatabaseAddress(address, "", "").forManyConnections(), settings);
+        return open(name, new DatabaseAddress(address, "", "").forPool(), settings);
     }
 
     private static Database open(String name, DatabaseAddress address, Settings settings) {
@@ -122,7 +122,7 @@ public final class Database implements Resource {
     public static Database at(String url) {
         return new Database(
                 MAIN,
-                new DatabaseAddress(url, "", "").forManyConnections(),
+                new DatabaseAddress(url, "", "").forPool(),
                 DatabaseOptions.CONNECTIONS_MAX.fallback(),
                 DatabaseOptions.CONNECTION_TIMEOUT.fallback());
     }
@@ -228,12 +228,12 @@ public final class Database implements Resource {
         addListener(new StatementSpans(dialect, recorder));
     }
 
-    private synchronized void addListener(StatementListener one) {
+    private synchronized void addListener(StatementListener added) {
         var before = listener;
-        listener = before == null ? one : new StatementListeners(List.of(before, one));
+        listener = before == null ? added : new StatementListeners(List.of(before, added));
     }
 
-    /** Routes all statements through one connection, until {@link #undo}. */
+    /** Routes all statements through one connection, until {@link #rollBackHeld}. */
     void hold() {
         try {
             held = new HeldConnection(connect());
@@ -243,7 +243,7 @@ public final class Database implements Resource {
     }
 
     /** Rolls back all changes made since {@link #hold}, and uses the pool again. */
-    void undo() {
+    void rollBackHeld() {
         var last = held;
         held = null;
         try {
@@ -257,18 +257,20 @@ public final class Database implements Resource {
 
     /** Borrows a connection from the pool; the caller closes it. */
     Connection connect() {
-        var one = held;
-        if (one != null) {
-            return one.borrow();
+        var heldConnection = held;
+        if (heldConnection != null) {
+            return heldConnection.borrow();
         }
         try {
             var connection = pool.getConnection();
-            var watching = listener;
-            return watching == null ? connection : WatchedConnection.of(connection, watching);
+            var currentListener = listener;
+            return currentListener == null
+                    ? connection
+                    : ConnectionProxy.of(connection, currentListener);
         } catch (SQLException timeout) {
             // The pool's own message says only that it waited.
-            var refusal = timeout.getCause() instanceof SQLException cause ? cause : timeout;
-            var failure = connector.outage().orElse(refusal);
+            var reason = timeout.getCause() instanceof SQLException cause ? cause : timeout;
+            var failure = connector.outage().orElse(reason);
             throw new DatabaseUnavailable(
                     "no connection to the %s database within %d ms: %s"
                             .formatted(
@@ -289,16 +291,16 @@ public final class Database implements Resource {
     }
 
     /** The connection of the current transaction; null outside of one. */
-    @Nullable Connection joined() {
+    @Nullable Connection transactionConnection() {
         return session.isBound() ? session.get().connection() : null;
     }
 
     /** Runs a statement in the current transaction, or with auto-commit. */
     <T extends @Nullable Object> T run(Statement<T> statement) {
-        var joined = joined();
-        if (joined != null) {
+        var current = transactionConnection();
+        if (current != null) {
             try {
-                return statement.on(joined);
+                return statement.on(current);
             } catch (SQLException failure) {
                 throw failed(failure);
             }
@@ -312,15 +314,15 @@ public final class Database implements Resource {
 
     /** Translates the failure of a statement on this thread. */
     DatabaseException failed(SQLException failure) {
-        if (Failures.isLost(failure)) {
+        if (Failures.isConnectionLost(failure)) {
             // The idle connections in the pool are usually broken as well.
             pool.getHikariPoolMXBean().softEvictConnections();
         }
-        var joined = joined();
-        if (joined == null) {
-            return Failures.alone(failure);
+        var current = transactionConnection();
+        if (current == null) {
+            return Failures.outsideTransaction(failure);
         }
-        return isClosed(joined) ? Failures.undone(failure) : Failures.inTransaction(failure);
+        return isClosed(current) ? Failures.rolledBack(failure) : Failures.inTransaction(failure);
     }
 
     /** The pool closes a connection at the first sign that it is lost. */
@@ -334,7 +336,7 @@ public final class Database implements Resource {
     }
 
     /** Runs a query, and retries it once if its connection is lost outside a transaction. */
-    <T extends @Nullable Object> T reading(Supplier<T> query) {
+    <T extends @Nullable Object> T retryingRead(Supplier<T> query) {
         try {
             return query.get();
         } catch (OutcomeUnknown lost) {
@@ -352,7 +354,7 @@ public final class Database implements Resource {
     @Override
     public List<Figure> figures() {
         var state = pool.getHikariPoolMXBean();
-        return state == null ? List.of() : new PoolFigures(name).of(state);
+        return state == null ? List.of() : new PoolMetrics(name).of(state);
     }
 
     private void ping() throws SQLException {

@@ -28,10 +28,10 @@ public record DatabaseAddress(String url, String user, String password) {
                     + ";CASE_INSENSITIVE_IDENTIFIERS=TRUE";
 
     /** An unnamed in-memory URL, for which H2 gives each connection its own empty database. */
-    private static final Pattern NAMELESS = Pattern.compile("jdbc:h2:mem:(?=;|$)");
+    private static final Pattern UNNAMED_MEMORY_URL = Pattern.compile("jdbc:h2:mem:(?=;|$)");
 
     /** The seconds for which a nameless database is kept after the last connection to it. */
-    private static final String KEPT = ";DB_CLOSE_DELAY=60";
+    private static final String CLOSE_DELAY = ";DB_CLOSE_DELAY=60";
 
     /** The address that the settings name, for a program that runs in the folder of its project. */
     static DatabaseAddress of(Settings settings) {
@@ -59,16 +59,16 @@ public record DatabaseAddress(String url, String user, String password) {
     private static String serverUrl(Settings settings) {
         var driver = settings.get(DatabaseOptions.DRIVER);
         int port = settings.get(DatabaseOptions.PORT);
-        var place =
+        var location =
                 "%s:%d/%s"
                         .formatted(
                                 settings.get(DatabaseOptions.HOST),
                                 port == 0 ? driver.port() : port,
                                 settings.get(DatabaseOptions.SCHEMA));
         return switch (driver) {
-            case MARIADB -> "jdbc:mariadb://" + place;
-            case MYSQL -> "jdbc:mysql://" + place;
-            case POSTGRES, POSTGRESQL -> "jdbc:postgresql://" + place;
+            case MARIADB -> "jdbc:mariadb://" + location;
+            case MYSQL -> "jdbc:mysql://" + location;
+            case POSTGRES, POSTGRESQL -> "jdbc:postgresql://" + location;
         };
     }
 
@@ -76,14 +76,14 @@ public record DatabaseAddress(String url, String user, String password) {
      * Gives an unnamed in-memory database a unique name, so that all connections of a pool see the
      * same tables. Other addresses are returned unchanged.
      */
-    DatabaseAddress forManyConnections() {
-        var nameless = NAMELESS.matcher(url);
+    DatabaseAddress forPool() {
+        var nameless = UNNAMED_MEMORY_URL.matcher(url);
         if (!nameless.lookingAt()) {
             return this;
         }
         var named = nameless.group() + UUID.randomUUID() + url.substring(nameless.end());
         return new DatabaseAddress(
-                url.contains("DB_CLOSE_DELAY") ? named : named + KEPT, user, password);
+                url.contains("DB_CLOSE_DELAY") ? named : named + CLOSE_DELAY, user, password);
     }
 
     /**

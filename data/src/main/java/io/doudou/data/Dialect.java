@@ -12,8 +12,8 @@ public enum Dialect {
     POSTGRES("postgresql", '"'),
     SQLITE("sqlite", '"');
 
-    private static final int ROWS_AHEAD = 500;
-    private static final int ROWS_TOGETHER = 50;
+    private static final int FETCH_SIZE = 500;
+    private static final int ROWS_PER_INSERT = 50;
 
     private final String product;
     private final char quote;
@@ -64,16 +64,16 @@ public enum Dialect {
     }
 
     /** The fetch size that makes the driver stream a result instead of reading it whole. */
-    int rowsAhead() {
-        return this == MYSQL ? Integer.MIN_VALUE : ROWS_AHEAD;
+    int fetchSize() {
+        return this == MYSQL ? Integer.MIN_VALUE : FETCH_SIZE;
     }
 
     /**
      * The number of rows per multi-row insert. In PostgreSQL a statement costs more than a row, and
      * generated keys are returned in row order. Other databases gain little.
      */
-    int rowsTogether() {
-        return this == POSTGRES ? ROWS_TOGETHER : 1;
+    int rowsPerInsert() {
+        return this == POSTGRES ? ROWS_PER_INSERT : 1;
     }
 
     /** Whether the database belongs to the MySQL family. */

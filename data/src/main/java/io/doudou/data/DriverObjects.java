@@ -22,7 +22,9 @@ final class DriverObjects {
                 : statement;
     }
 
-    static ResultSet of(ResultSet cells) throws SQLException {
-        return cells instanceof ProxyResultSet pooled ? pooled.unwrap(ResultSet.class) : cells;
+    static ResultSet of(ResultSet resultSet) throws SQLException {
+        return resultSet instanceof ProxyResultSet pooled
+                ? pooled.unwrap(ResultSet.class)
+                : resultSet;
     }
 }

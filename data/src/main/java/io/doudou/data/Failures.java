@@ -47,8 +47,8 @@ final class Failures {
     private Failures() {}
 
     /** Translates the failure of an auto-commit statement or of a commit. */
-    static DatabaseException alone(SQLException failure) {
-        return isLost(failure)
+    static DatabaseException outsideTransaction(SQLException failure) {
+        return isConnectionLost(failure)
                 ? new OutcomeUnknown(
                         "the connection to the database was lost: " + failure.getMessage(), failure)
                 : refused(failure);
@@ -56,11 +56,11 @@ final class Failures {
 
     /** Translates a failure inside a transaction, which a lost connection rolls back. */
     static DatabaseException inTransaction(SQLException failure) {
-        return isLost(failure) ? undone(failure) : refused(failure);
+        return isConnectionLost(failure) ? rolledBack(failure) : refused(failure);
     }
 
     /** The exception for a connection that was lost before the commit. */
-    static DatabaseUnavailable undone(SQLException failure) {
+    static DatabaseUnavailable rolledBack(SQLException failure) {
         return new DatabaseUnavailable(
                 "the connection to the database was lost, and the transaction rolled back: "
                         + failure.getMessage(),
@@ -79,7 +79,7 @@ final class Failures {
     }
 
     /** Whether the connection is gone, and others of the pool may be. */
-    static boolean isLost(SQLException failure) {
+    static boolean isConnectionLost(SQLException failure) {
         var state = state(failure);
         return state.startsWith("08") || state.startsWith("57P");
     }
@@ -97,14 +97,14 @@ final class Failures {
                     rule(state, message), constraint(message), message, failure);
         }
         var refused = new StatementRefused(message, failure);
-        return isUnfitText(failure, message) ? new ValueOutOfRange(refused) : refused;
+        return isInvalidText(failure, message) ? new ValueOutOfRange(refused) : refused;
     }
 
     /**
      * Whether MySQL rejected a text value. Its message marks a value as COERCIBLE; a collation
      * conflict between two columns is a bug in the SQL instead.
      */
-    private static boolean isUnfitText(SQLException failure, String message) {
+    private static boolean isInvalidText(SQLException failure, String message) {
         return switch (failure.getErrorCode()) {
             case MYSQL_TRUNCATED -> true;
             case MYSQL_WRONG_TEXT -> message.contains("string value");

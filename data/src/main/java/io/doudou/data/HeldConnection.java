@@ -23,7 +23,7 @@ final class HeldConnection implements AutoCloseable {
     /** Returns a proxy that behaves like a pooled connection. */
     Connection borrow() {
         var borrowed = new Borrowed(connection);
-        return WatchedConnection.proxy(
+        return ConnectionProxy.proxy(
                 Connection.class, (_, method, arguments) -> borrowed.call(method, arguments));
     }
 
@@ -39,29 +39,29 @@ final class HeldConnection implements AutoCloseable {
     private static final class Borrowed {
 
         private final Connection connection;
-        private @Nullable Savepoint begin;
+        private @Nullable Savepoint savepoint;
 
         Borrowed(Connection connection) {
             this.connection = connection;
         }
 
         @Nullable Object call(Method method, Object @Nullable [] arguments) throws Throwable {
-            boolean isPlain = arguments == null;
+            boolean hasNoArguments = arguments == null;
             switch (method.getName()) {
-                case "setAutoCommit" -> begin = connection.setSavepoint();
+                case "setAutoCommit" -> savepoint = connection.setSavepoint();
                 case "commit", "close", "setReadOnly", "setTransactionIsolation" -> {
                     // The transaction goes on until the end of the test.
                 }
                 case "rollback" -> {
-                    if (!isPlain) {
-                        return WatchedConnection.call(connection, method, arguments);
+                    if (!hasNoArguments) {
+                        return ConnectionProxy.call(connection, method, arguments);
                     }
-                    if (begin != null) {
-                        connection.rollback(begin);
+                    if (savepoint != null) {
+                        connection.rollback(savepoint);
                     }
                 }
                 default -> {
-                    return WatchedConnection.call(connection, method, arguments);
+                    return ConnectionProxy.call(connection, method, arguments);
                 }
             }
             return null;

@@ -27,18 +27,18 @@ final class InstantType extends ColumnType<Instant> {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT);
 
     @Override
-    @Nullable Instant get(ResultSet cells, int index, Dialect dialect) throws SQLException {
+    @Nullable Instant get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
         return switch (dialect) {
             case H2, POSTGRES -> {
-                var time = cells.getObject(index, OffsetDateTime.class);
+                var time = resultSet.getObject(index, OffsetDateTime.class);
                 yield time == null ? null : time.toInstant();
             }
             case MARIADB, MYSQL -> {
-                var time = cells.getObject(index, LocalDateTime.class);
+                var time = resultSet.getObject(index, LocalDateTime.class);
                 yield time == null ? null : time.toInstant(ZoneOffset.UTC);
             }
             case SQLITE -> {
-                var text = cells.getString(index);
+                var text = resultSet.getString(index);
                 yield text == null ? null : parse(text);
             }
         };

@@ -22,36 +22,36 @@ final class JooqSession implements ConnectionProvider {
     }
 
     static DSLContext open(Database database) {
-        silence();
+        disableBanner();
         var configuration = new DefaultConfiguration();
         configuration.set(database.dialect().jooq());
         configuration.set(new JooqSession(database));
         configuration.set(new Settings().withExecuteLogging(false));
-        configuration.set(new Failing(database));
+        configuration.set(new ExceptionTranslator(database));
         return DSL.using(configuration);
     }
 
     /** A jOOQ context on one connection, which throws jOOQ's own exceptions. */
     static DSLContext on(Connection connection, Dialect dialect) {
-        silence();
+        disableBanner();
         return DSL.using(connection, dialect.jooq());
     }
 
     /** Turns off jOOQ's startup banner, which only system properties can do. */
-    private static void silence() {
+    private static void disableBanner() {
         System.getProperties().putIfAbsent("org.jooq.no-logo", "true");
         System.getProperties().putIfAbsent("org.jooq.no-tips", "true");
     }
 
     @Override
     public Connection acquire() {
-        var joined = database.joined();
+        var joined = database.transactionConnection();
         return joined == null ? database.connect() : joined;
     }
 
     @Override
     public void release(Connection connection) {
-        if (connection != database.joined()) {
+        if (connection != database.transactionConnection()) {
             try {
                 connection.close();
             } catch (SQLException failure) {
@@ -61,12 +61,12 @@ final class JooqSession implements ConnectionProvider {
     }
 
     /** Replaces jOOQ's exceptions. */
-    private static final class Failing implements ExecuteListener {
+    private static final class ExceptionTranslator implements ExecuteListener {
         @Serial private static final long serialVersionUID = 1;
 
         private final transient Database database;
 
-        Failing(Database database) {
+        ExceptionTranslator(Database database) {
             this.database = database;
         }
 

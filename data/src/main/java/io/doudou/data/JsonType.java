@@ -30,9 +30,12 @@ final class JsonType<T> extends ColumnType<T> {
     }
 
     @Override
-    @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException {
+    @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
         // H2 returns the document as bytes; reading it as a string would quote it again.
-        var json = dialect == Dialect.H2 ? cells.getBytes(index) : bytes(cells.getString(index));
+        var json =
+                dialect == Dialect.H2
+                        ? resultSet.getBytes(index)
+                        : bytes(resultSet.getString(index));
         return json == null ? null : read(json);
     }
 
@@ -51,10 +54,10 @@ final class JsonType<T> extends ColumnType<T> {
         if (problems.count() == 0) {
             return value;
         }
-        var ofStructure = new Problems();
-        var unchecked = JsonReader.readAnswer(json, codec, ofStructure);
+        var structuralProblems = new Problems();
+        var unchecked = JsonReader.readAnswer(json, codec, structuralProblems);
         for (var problem : problems.list()) {
-            if (ofStructure.count() > 0 || problem.detail().startsWith(UNKNOWN_CONSTANT)) {
+            if (structuralProblems.count() > 0 || problem.detail().startsWith(UNKNOWN_CONSTANT)) {
                 throw new SQLException(
                         "the column holds JSON that is not a valid %s: %s %s"
                                 .formatted(type.getSimpleName(), problem.name(), problem.detail()));

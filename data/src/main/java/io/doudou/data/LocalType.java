@@ -27,11 +27,11 @@ final class LocalType<T extends Temporal> extends ColumnType<T> {
     }
 
     @Override
-    @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException {
+    @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
         if (dialect != Dialect.SQLITE) {
-            return cells.getObject(index, type);
+            return resultSet.getObject(index, type);
         }
-        var text = cells.getString(index);
+        var text = resultSet.getString(index);
         return text == null ? null : parse.apply(text);
     }
 

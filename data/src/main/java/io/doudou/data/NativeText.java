@@ -21,13 +21,13 @@ final class NativeText extends ColumnType<String> {
     }
 
     @Override
-    @Nullable String get(ResultSet cells, int index, Dialect dialect) throws SQLException {
+    @Nullable String get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
         if (dialect == Dialect.H2 && isJson) {
             // Reading it as a string would quote it again.
-            var json = cells.getBytes(index);
+            var json = resultSet.getBytes(index);
             return json == null ? null : new String(json, StandardCharsets.UTF_8);
         }
-        return cells.getString(index);
+        return resultSet.getString(index);
     }
 
     @Override

@@ -16,8 +16,8 @@ final class NumberType<T> extends ColumnType<T> {
 
     private final int jdbcType;
     private final Supplier<DataType<T>> jooq;
-    private final Reading<T> reading;
-    private final Writing<T> writing;
+    private final Getter<T> getter;
+    private final Setter<T> setter;
     private final T absent;
 
     /**
@@ -29,20 +29,20 @@ final class NumberType<T> extends ColumnType<T> {
     NumberType(
             int jdbcType,
             Supplier<DataType<T>> jooq,
-            Reading<T> reading,
-            Writing<T> writing,
+            Getter<T> getter,
+            Setter<T> setter,
             T absent) {
         this.jdbcType = jdbcType;
         this.jooq = jooq;
-        this.reading = reading;
-        this.writing = writing;
+        this.getter = getter;
+        this.setter = setter;
         this.absent = absent;
     }
 
     @Override
-    @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-        var value = reading.of(cells, index);
-        return cells.wasNull() ? null : value;
+    @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
+        var value = getter.of(resultSet, index);
+        return resultSet.wasNull() ? null : value;
     }
 
     @Override
@@ -50,7 +50,7 @@ final class NumberType<T> extends ColumnType<T> {
         if (value instanceof Double || value instanceof Float) {
             ValueChecks.number(((Number) value).doubleValue(), dialect);
         }
-        writing.to(statement, index, value);
+        setter.to(statement, index, value);
     }
 
     @Override
@@ -70,13 +70,13 @@ final class NumberType<T> extends ColumnType<T> {
 
     /** Reads a cell. */
     @FunctionalInterface
-    interface Reading<T> {
-        T of(ResultSet cells, int index) throws SQLException;
+    interface Getter<T> {
+        T of(ResultSet resultSet, int index) throws SQLException;
     }
 
     /** Binds a value. */
     @FunctionalInterface
-    interface Writing<T> {
+    interface Setter<T> {
         void to(PreparedStatement statement, int index, T value) throws SQLException;
     }
 }

@@ -56,10 +56,10 @@ record PlainSql(
         String order() {
             var order = new StringBuilder();
             while (next < structure.length()) {
-                boolean isDown = structure.charAt(next++) == PlainQuery.DESCENDING;
+                boolean isDescending = structure.charAt(next++) == PlainQuery.DESCENDING;
                 order.append(order.isEmpty() ? " order by " : ", ")
                         .append(table.quoted(column()))
-                        .append(isDown ? " desc" : "");
+                        .append(isDescending ? " desc" : "");
             }
             return order.toString();
         }

@@ -20,15 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
 final class PlainStatements {
 
     /** The cache is cleared at this size; an entry takes up to a few kilobytes. */
-    private static final int KEPT_MAX = 500;
+    private static final int CACHE_MAX = 500;
 
     /** Queries with more values are not cached: long lists rarely have the same length twice. */
-    private static final int KEPT_VALUES_MAX = 50;
+    private static final int CACHED_VALUES_MAX = 50;
 
     private final TableSql table;
     private final Dialect dialect;
     private final IdentityHashMap<Field<?>, Integer> columns = new IdentityHashMap<>();
-    private final Map<String, PlainSql> known = new ConcurrentHashMap<>();
+    private final Map<String, PlainSql> cache = new ConcurrentHashMap<>();
 
     /**
      * Statements on a table.
@@ -53,14 +53,14 @@ final class PlainStatements {
 
     private PlainSql sql(PlainQuery query) {
         var structure = query.structure();
-        var written = known.get(structure);
+        var written = cache.get(structure);
         if (written == null) {
             written = PlainSql.of(structure, table);
-            if (query.values().size() <= KEPT_VALUES_MAX) {
-                if (known.size() >= KEPT_MAX) {
-                    known.clear();
+            if (query.values().size() <= CACHED_VALUES_MAX) {
+                if (cache.size() >= CACHE_MAX) {
+                    cache.clear();
                 }
-                known.put(structure, written);
+                cache.put(structure, written);
             }
         }
         return written;

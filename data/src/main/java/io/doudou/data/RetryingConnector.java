@@ -28,7 +28,7 @@ import javax.sql.DataSource;
  */
 final class RetryingConnector implements DataSource {
 
-    static final Duration PAUSE = Duration.ofMillis(100);
+    static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     private static final Logger LOG = System.getLogger(RetryingConnector.class.getName());
 
@@ -74,7 +74,7 @@ final class RetryingConnector implements DataSource {
         }
         outage = failure;
         try {
-            ticker.sleep(PAUSE);
+            ticker.sleep(RETRY_INTERVAL);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw failure;

@@ -38,6 +38,6 @@ public final class RolledBack implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
-        database.undo();
+        database.rollBackHeld();
     }
 }

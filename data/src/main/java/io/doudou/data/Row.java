@@ -8,19 +8,19 @@ import java.sql.SQLException;
 /** One row of a result, read from left to right by generated code. */
 public final class Row {
 
-    private final ResultSet cells;
+    private final ResultSet resultSet;
     private final Dialect dialect;
     private int index;
 
-    Row(ResultSet cells, Dialect dialect) throws SQLException {
-        this.cells = DriverObjects.of(cells);
+    Row(ResultSet resultSet, Dialect dialect) throws SQLException {
+        this.resultSet = DriverObjects.of(resultSet);
         this.dialect = dialect;
     }
 
     /** Goes to the next row; false when there is none. */
     boolean next() throws SQLException {
         index = 0;
-        return cells.next();
+        return resultSet.next();
     }
 
     /**
@@ -51,62 +51,62 @@ public final class Row {
 
     /** The value of the next column, or null, for generated code that knows the type. */
     public <T> @Nullable T orNull(Column<T> column, ColumnType<T> type) throws SQLException {
-        var value = type.get(cells, ++index, dialect);
+        var value = type.get(resultSet, ++index, dialect);
         return value != null && dialect == Dialect.SQLITE ? column.scaled(value) : value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public boolean getBoolean(Column<Boolean> column) throws SQLException {
-        boolean value = cells.getBoolean(++index);
+        boolean value = resultSet.getBoolean(++index);
         requireValue(!value, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public byte getByte(Column<Byte> column) throws SQLException {
-        byte value = cells.getByte(++index);
+        byte value = resultSet.getByte(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public short getShort(Column<Short> column) throws SQLException {
-        short value = cells.getShort(++index);
+        short value = resultSet.getShort(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public int getInt(Column<Integer> column) throws SQLException {
-        int value = cells.getInt(++index);
+        int value = resultSet.getInt(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public long getLong(Column<Long> column) throws SQLException {
-        long value = cells.getLong(++index);
+        long value = resultSet.getLong(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public float getFloat(Column<Float> column) throws SQLException {
-        float value = cells.getFloat(++index);
+        float value = resultSet.getFloat(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** As {@link #get(Column)}, without boxing. */
     public double getDouble(Column<Double> column) throws SQLException {
-        double value = cells.getDouble(++index);
+        double value = resultSet.getDouble(++index);
         requireValue(value == 0, column);
         return value;
     }
 
     /** JDBC reads a {@code NULL} as zero. */
     private void requireValue(boolean isZero, Column<?> column) throws SQLException {
-        if (isZero && cells.wasNull()) {
+        if (isZero && resultSet.wasNull()) {
             throw nullFound(column);
         }
     }

@@ -22,19 +22,19 @@ final class RowChanges<R> {
     private final RecordTable<R> table;
     private final TableSql sql;
     private final PlainStatements statements;
-    private final RowWriting<R> writing;
+    private final RowWriter<R> writer;
 
     RowChanges(
             Database database,
             RecordTable<R> table,
             TableSql sql,
             PlainStatements statements,
-            RowWriting<R> writing) {
+            RowWriter<R> writer) {
         this.database = database;
         this.table = table;
         this.sql = sql;
         this.statements = statements;
-        this.writing = writing;
+        this.writer = writer;
     }
 
     int delete(Condition where) {
@@ -67,7 +67,7 @@ final class RowChanges<R> {
                 connection -> {
                     try (var statement =
                             connection.prepareStatement(update.sql() + plain.sql().where())) {
-                        writing.write(
+                        writer.write(
                                 row,
                                 new BoundCells(statement, database.dialect(), update.parameters()));
                         plain.bind(statement, given.size() + 1);
@@ -77,9 +77,9 @@ final class RowChanges<R> {
     }
 
     private Map<Column<?>, @Nullable Object> given(R row, boolean isPresentOnly) {
-        var given = new GivenCells(database.dialect(), isPresentOnly);
+        var given = new UpdateCells(database.dialect(), isPresentOnly);
         try {
-            writing.write(row, given);
+            writer.write(row, given);
         } catch (SQLException impossible) {
             throw new AssertionError("nothing is sent here", impossible);
         }
@@ -103,7 +103,7 @@ final class RowChanges<R> {
 
     /** Writes the values of all columns of a record. */
     @FunctionalInterface
-    interface RowWriting<R> {
+    interface RowWriter<R> {
         void write(R row, Cells cells) throws SQLException;
     }
 }

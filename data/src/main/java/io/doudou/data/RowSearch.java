@@ -27,23 +27,23 @@ final class RowSearch<R> {
 
     private final Database database;
     private final RecordTable<R> table;
-    private final RowReading<R> reading;
+    private final RowMapper<R> mapper;
     private final PlainStatements statements;
 
     RowSearch(
             Database database,
             RecordTable<R> table,
             PlainStatements statements,
-            RowReading<R> reading) {
+            RowMapper<R> mapper) {
         this.database = database;
         this.table = table;
         this.statements = statements;
-        this.reading = reading;
+        this.mapper = mapper;
     }
 
     List<R> rows(Condition where, OrderField<?>... order) {
         var plain = statements.of(where, order);
-        return database.reading(
+        return database.retryingRead(
                 () ->
                         plain == null
                                 ? read(query(database.jooq(), where, order))
@@ -52,7 +52,7 @@ final class RowSearch<R> {
 
     long count(Condition where) {
         var plain = statements.of(where);
-        return database.reading(
+        return database.retryingRead(
                 () ->
                         plain == null
                                 ? (long) database.jooq().fetchCount(table, where)
@@ -62,12 +62,12 @@ final class RowSearch<R> {
     PageOf<R> page(Condition where, Page page, OrderField<?>... order) {
         var plain = statements.of(where, order);
         if (plain != null) {
-            return database.reading(
+            return database.retryingRead(
                     () -> database.run(connection -> page(connection, plain, page)));
         }
         Supplier<List<R>> byJooq =
                 () -> read(query(database.jooq(), where, order).limit(page.offset(), page.size()));
-        List<R> rows = page.size() == 0 ? List.of() : database.reading(byJooq);
+        List<R> rows = page.size() == 0 ? List.of() : database.retryingRead(byJooq);
         return new PageOf<>(rows, page, isLast(rows, page) ? total(rows, page) : count(where));
     }
 
@@ -106,24 +106,24 @@ final class RowSearch<R> {
     private Source<R> stream(Connection connection, Condition where, OrderField<?>... order)
             throws SQLException {
         var plain = statements.of(where, order);
-        int rowsAhead = database.dialect().rowsAhead();
+        int fetchSize = database.dialect().fetchSize();
         if (plain == null) {
             var query = query(JooqSession.on(connection, database.dialect()), where, order);
             try {
-                var cursor = query.fetchSize(rowsAhead).fetchLazy();
-                var cells = Objects.requireNonNull(cursor.resultSet());
+                var cursor = query.fetchSize(fetchSize).fetchLazy();
+                var resultSet = Objects.requireNonNull(cursor.resultSet());
                 return new RowSource<>(
-                        connection, new Row(cells, database.dialect()), cursor::close, reading);
+                        connection, new Row(resultSet, database.dialect()), cursor::close, mapper);
             } catch (DataAccessException failure) {
                 var cause = failure.getCause(SQLException.class);
                 throw cause == null ? failure : Failures.inTransaction(cause);
             }
         }
         var statement = connection.prepareStatement(plain.sql().select());
-        statement.setFetchSize(rowsAhead);
+        statement.setFetchSize(fetchSize);
         plain.bind(statement, 1);
         var row = new Row(statement.executeQuery(), database.dialect());
-        return new RowSource<>(connection, row, statement::close, reading);
+        return new RowSource<>(connection, row, statement::close, mapper);
     }
 
     private List<R> rows(Connection connection, PlainStatement plain) throws SQLException {
@@ -144,15 +144,15 @@ final class RowSearch<R> {
     }
 
     private List<R> read(PreparedStatement statement) throws SQLException {
-        try (var cells = statement.executeQuery()) {
-            return read(new Row(cells, database.dialect()));
+        try (var resultSet = statement.executeQuery()) {
+            return read(new Row(resultSet, database.dialect()));
         }
     }
 
     private List<R> read(Row row) throws SQLException {
         var rows = new ArrayList<R>();
         while (row.next()) {
-            rows.add(reading.of(row));
+            rows.add(mapper.of(row));
         }
         return rows;
     }

@@ -12,9 +12,9 @@ final class RowSource<R> implements Source<R> {
 
     private final Connection connection;
     private final Row row;
-    private final Closing query;
-    private final RowReading<R> reading;
-    private boolean isOver;
+    private final QueryCloser query;
+    private final RowMapper<R> mapper;
+    private boolean isExhausted;
     private boolean hasFailed;
     private boolean closed;
 
@@ -23,11 +23,11 @@ final class RowSource<R> implements Source<R> {
      *
      * @param query closes the statement and its rows
      */
-    RowSource(Connection connection, Row row, Closing query, RowReading<R> reading) {
+    RowSource(Connection connection, Row row, QueryCloser query, RowMapper<R> mapper) {
         this.connection = connection;
         this.row = row;
         this.query = query;
-        this.reading = reading;
+        this.mapper = mapper;
     }
 
     @Override
@@ -36,8 +36,8 @@ final class RowSource<R> implements Source<R> {
             throw new IllegalStateException("the source is closed");
         }
         try {
-            isOver = isOver || !row.next();
-            return isOver ? null : reading.of(row);
+            isExhausted = isExhausted || !row.next();
+            return isExhausted ? null : mapper.of(row);
         } catch (SQLException failure) {
             hasFailed = true;
             throw Failures.inTransaction(failure);
@@ -65,7 +65,7 @@ final class RowSource<R> implements Source<R> {
 
     /** Ends a query. */
     @FunctionalInterface
-    interface Closing {
+    interface QueryCloser {
         void close() throws SQLException;
     }
 }

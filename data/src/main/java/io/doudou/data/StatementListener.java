@@ -7,8 +7,8 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * Is notified of each statement on the connections of {@link WatchedConnection}: to log it, to
- * record a span, or to enforce a time limit. Thread-safe.
+ * Is notified of each statement on the connections of {@link ConnectionProxy}: to log it, to record
+ * a span, or to enforce a time limit. Thread-safe.
  */
 interface StatementListener {
 

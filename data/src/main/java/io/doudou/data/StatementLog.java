@@ -36,7 +36,7 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
 
     private String text(Execution execution) {
         var sql = execution.sql().strip();
-        var shown = shortened(showsValues ? sql : SqlWords.masked(sql, dialect), SQL_CHARS_MAX);
+        var shown = shortened(showsValues ? sql : SqlInspector.masked(sql, dialect), SQL_CHARS_MAX);
         return showsValues && !execution.parameters().isEmpty()
                 ? shown + " with " + values(execution.parameters())
                 : shown;
@@ -63,17 +63,17 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
     /** Confined to the thread of its statement. */
     private final class Timed implements Run {
         private final Execution execution;
-        private final long begun;
+        private final long startNanos;
         private long nanos;
 
-        Timed(Execution execution, long begun) {
+        Timed(Execution execution, long startNanos) {
             this.execution = execution;
-            this.begun = begun;
+            this.startNanos = startNanos;
         }
 
         @Override
         public void responded(@Nullable SQLException failure) {
-            nanos = ticker.nanos() - begun;
+            nanos = ticker.nanos() - startNanos;
             if (failure != null) {
                 // Database error messages may contain values.
                 var reason = showsValues ? failure.getMessage() : "SQL state " + state(failure);

@@ -15,16 +15,16 @@ record StatementSpans(Dialect dialect, SpanRecorder recorder) implements Stateme
     @Override
     public Run begin(Execution execution) {
         var sql = execution.sql();
-        var operation = SqlWords.operation(sql);
-        var table = SqlWords.table(sql);
+        var operation = SqlInspector.operation(sql);
+        var table = SqlInspector.table(sql);
         var attributes = new HashMap<String, String>();
         attributes.put("db.system.name", dialect == Dialect.H2 ? "h2database" : dialect.product());
         attributes.put("db.operation.name", operation);
-        attributes.put("db.query.text", shortened(SqlWords.masked(sql, dialect)));
+        attributes.put("db.query.text", shortened(SqlInspector.masked(sql, dialect)));
         if (!table.isEmpty()) {
             attributes.put("db.collection.name", table);
         }
-        return new Spanned(recorder.begin((operation + " " + table).strip(), attributes));
+        return new SpanRun(recorder.begin((operation + " " + table).strip(), attributes));
     }
 
     private static String shortened(String sql) {
@@ -32,7 +32,7 @@ record StatementSpans(Dialect dialect, SpanRecorder recorder) implements Stateme
     }
 
     /** Ends when the database has responded: reading the rows is the work of the program. */
-    private record Spanned(SpanRecorder.Span span) implements Run {
+    private record SpanRun(SpanRecorder.Span span) implements Run {
         @Override
         public void responded(@Nullable SQLException failure) {
             if (failure != null) {

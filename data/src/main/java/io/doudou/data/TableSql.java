@@ -124,27 +124,29 @@ final class TableSql {
     }
 
     /**
-     * Inserts a row, or updates the one that matches in the columns {@code same}.
+     * Inserts a row, or updates the one that matches in the columns {@code matchColumns}.
      *
-     * @param same the key, or a unique column
+     * @param matchColumns the key, or a unique column
      * @param changed the columns to update in an existing row, whose version is always incremented
      */
-    Statement upsert(boolean hasKey, List<Column<?>> same, List<Column<?>> changed) {
+    Statement upsert(boolean hasKey, List<Column<?>> matchColumns, List<Column<?>> changed) {
         var set =
                 columns.stream()
                         .filter(each -> changed.contains(each) || each.is(Trait.VERSION))
-                        .filter(each -> !same.contains(each) && !each.is(Trait.KEY))
+                        .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .map(this::newValue)
                         .toList();
         var insert = insert(hasKey);
         // The list of assignments must not be empty, so the matching column is set to itself.
-        var first = quoted(same.getFirst());
+        var first = quoted(matchColumns.getFirst());
         var conflict =
                 dialect.isMySql()
-                        ? " on duplicate key update " + guard(same) + (set.isEmpty() ? "" : ", ")
+                        ? " on duplicate key update "
+                                + guard(matchColumns)
+                                + (set.isEmpty() ? "" : ", ")
                         : " on conflict ("
-                                + names(same)
+                                + names(matchColumns)
                                 + ") do update set "
                                 + (set.isEmpty() ? first + " = " + value(first) : "");
         return new Statement(insert.sql() + conflict + String.join(", ", set), insert.parameters());
@@ -154,10 +156,11 @@ final class TableSql {
      * MySQL updates the row that conflicts in any unique index. This assignment changes nothing,
      * but fails the statement with a subquery of two rows unless that row matches in these columns.
      */
-    private String guard(List<Column<?>> same) {
-        var matches = same.stream().map(this::quoted).map(name -> name + " = " + value(name));
+    private String guard(List<Column<?>> matchColumns) {
+        var matches =
+                matchColumns.stream().map(this::quoted).map(name -> name + " = " + value(name));
         return "%1$s = if(%2$s, %1$s, (select null union all select null))"
-                .formatted(quoted(same.getFirst()), matches.collect(joining(" and ")));
+                .formatted(quoted(matchColumns.getFirst()), matches.collect(joining(" and ")));
     }
 
     private String newValue(Column<?> column) {
@@ -172,19 +175,19 @@ final class TableSql {
         return dialect.isMySql() ? "values(" + name + ")" : "excluded." + name;
     }
 
-    /** Updates the row that matches in the columns {@code same}, ignoring its version. */
-    Statement updateBy(List<Column<?>> same, List<Column<?>> changed) {
+    /** Updates the row that matches in the columns {@code matchColumns}, ignoring its version. */
+    Statement updateBy(List<Column<?>> matchColumns, List<Column<?>> changed) {
         var set =
                 changed.stream()
-                        .filter(each -> !same.contains(each) && !each.is(Trait.KEY))
+                        .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED) && !each.is(Trait.VERSION))
                         .toList();
-        return updateRow(set, same);
+        return updateRow(set, matchColumns);
     }
 
     /** Selects the row that matches in these columns. */
-    Statement getBy(List<Column<?>> same) {
-        return new Statement(selectRows + condition(same), parameters(same));
+    Statement getBy(List<Column<?>> matchColumns) {
+        return new Statement(selectRows + condition(matchColumns), parameters(matchColumns));
     }
 
     private Statement insert(Predicate<Column<?>> chosen) {
@@ -214,7 +217,7 @@ final class TableSql {
                         .filter(each -> !each.is(Trait.KEY) && !each.is(Trait.VERSION))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .toList();
-        return updateRow(set, columns.stream().filter(TableSql::tellsTheRow).toList());
+        return updateRow(set, columns.stream().filter(TableSql::isKeyOrVersion).toList());
     }
 
     private Statement updateRow(List<Column<?>> set, List<Column<?>> where) {
@@ -231,7 +234,7 @@ final class TableSql {
                 parameters(bound));
     }
 
-    private static boolean tellsTheRow(Column<?> column) {
+    private static boolean isKeyOrVersion(Column<?> column) {
         return column.is(Trait.KEY) || column.is(Trait.VERSION);
     }
 

@@ -24,8 +24,8 @@ final class TextForm<T> extends ColumnType<T> {
     }
 
     @Override
-    @Nullable T get(ResultSet cells, int index, Dialect dialect) throws SQLException {
-        var text = cells.getString(index);
+    @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
+        var text = resultSet.getString(index);
         return text == null ? null : parse.apply(text);
     }
 

@@ -22,27 +22,28 @@ final class TimeLimit implements StatementListener, AutoCloseable {
 
     private final Duration limit;
     private final Ticker ticker;
-    private final Thread alarm;
+    private final Thread timer;
 
     // Guarded by this.
     private @Nullable Statement running;
-    private boolean isOver;
+    private boolean isExpired;
     private boolean closed;
 
     private TimeLimit(Duration limit, Ticker ticker) {
         this.limit = limit;
         this.ticker = ticker;
-        this.alarm = Thread.ofVirtual().name("doudou-transaction-limit").unstarted(this::ring);
+        this.timer =
+                Thread.ofVirtual().name("doudou-transaction-limit").unstarted(this::awaitExpiry);
     }
 
     /** Starts the timer. */
     static TimeLimit begin(Duration limit, Ticker ticker) {
-        var begun = new TimeLimit(limit, ticker);
-        begun.alarm.start();
-        return begun;
+        var timeLimit = new TimeLimit(limit, ticker);
+        timeLimit.timer.start();
+        return timeLimit;
     }
 
-    private void ring() {
+    private void awaitExpiry() {
         try {
             ticker.sleep(limit);
         } catch (InterruptedException closedBefore) {
@@ -53,7 +54,7 @@ final class TimeLimit implements StatementListener, AutoCloseable {
             if (closed) {
                 return;
             }
-            isOver = true;
+            isExpired = true;
             cancelled = running;
         }
         if (cancelled != null) {
@@ -81,7 +82,7 @@ final class TimeLimit implements StatementListener, AutoCloseable {
     @Override
     public Run begin(Execution execution) throws SQLException {
         synchronized (this) {
-            if (isOver) {
+            if (isExpired) {
                 throw new SQLException("the transaction has timed out: " + Durations.format(limit));
             }
             running = execution.statement();
@@ -100,7 +101,7 @@ final class TimeLimit implements StatementListener, AutoCloseable {
      */
     synchronized boolean end() {
         closed = true;
-        return isOver;
+        return isExpired;
     }
 
     /** The exception for a transaction that was rolled back because of this timeout. */
@@ -116,12 +117,12 @@ final class TimeLimit implements StatementListener, AutoCloseable {
     @Override
     public void close() {
         if (!end()) {
-            alarm.interrupt();
+            timer.interrupt();
         }
         boolean interrupted = false;
-        while (alarm.isAlive()) {
+        while (timer.isAlive()) {
             try {
-                alarm.join();
+                timer.join();
             } catch (InterruptedException stopped) {
                 interrupted = true;
             }

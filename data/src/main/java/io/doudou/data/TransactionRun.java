@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Runs work in a new transaction, with retries if they are configured. */
 record TransactionRun(
-        Database database, ScopedValue<Session> session, Transaction terms, Ticker ticker) {
+        Database database, ScopedValue<Session> session, Transaction options, Ticker ticker) {
 
     private static final Logger LOG = System.getLogger(TransactionRun.class.getName());
 
@@ -25,7 +25,7 @@ record TransactionRun(
             try {
                 result = once(work, afterCommit);
             } catch (TransactionConflict conflict) {
-                if (attempt >= terms.attemptsMax()) {
+                if (attempt >= options.attemptsMax()) {
                     throw conflict;
                 }
                 continue;
@@ -49,9 +49,9 @@ record TransactionRun(
         var connection = database.connect();
         try {
             begin(connection);
-            return terms.limit().isEmpty()
+            return options.limit().isEmpty()
                     ? work(work, new Session(connection, afterCommit))
-                    : within(terms.limit().get(), work, connection, afterCommit);
+                    : within(options.limit().get(), work, connection, afterCommit);
         } catch (Throwable failure) {
             rollBack(connection, failure);
             throw failure;
@@ -74,7 +74,7 @@ record TransactionRun(
             List<Runnable> afterCommit)
             throws X {
         try (var limit = TimeLimit.begin(time, ticker)) {
-            var own = new Session(WatchedConnection.of(connection, limit), afterCommit);
+            var own = new Session(ConnectionProxy.of(connection, limit), afterCommit);
             T result;
             try {
                 result = ScopedValue.where(session, own).call(work::call);
@@ -93,11 +93,11 @@ record TransactionRun(
     private void begin(Connection connection) {
         try {
             connection.setAutoCommit(false);
-            if (terms.isReadOnly()) {
+            if (options.isReadOnly()) {
                 connection.setReadOnly(true);
             }
-            if (terms.isolation().isPresent()) {
-                connection.setTransactionIsolation(terms.isolation().get().level());
+            if (options.isolation().isPresent()) {
+                connection.setTransactionIsolation(options.isolation().get().level());
             }
         } catch (SQLException failure) {
             throw Failures.inTransaction(failure);
@@ -109,7 +109,7 @@ record TransactionRun(
         try {
             connection.commit();
         } catch (SQLException failure) {
-            throw wasLost ? Failures.undone(failure) : Failures.alone(failure);
+            throw wasLost ? Failures.rolledBack(failure) : Failures.outsideTransaction(failure);
         }
     }
 

@@ -14,11 +14,11 @@ import java.util.UUID;
 final class UuidType extends ColumnType<UUID> {
 
     @Override
-    @Nullable UUID get(ResultSet cells, int index, Dialect dialect) throws SQLException {
+    @Nullable UUID get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
         if (isNative(dialect)) {
-            return cells.getObject(index, UUID.class);
+            return resultSet.getObject(index, UUID.class);
         }
-        var text = cells.getString(index);
+        var text = resultSet.getString(index);
         return text == null ? null : UUID.fromString(text);
     }
 

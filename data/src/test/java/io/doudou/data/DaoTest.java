@@ -88,7 +88,7 @@ class DaoTest {
     }
 
     @Test
-    void anUpdateCountsTheVersionAndRefusesAnOldOne() {
+    void anUpdateIncrementsTheVersionAndRejectsAStaleOne() {
         var dune = books.insert(Book.of("Dune", "Herbert", "12.50"));
         var renamed = books.update(dune.withTitle("Dune Messiah")).orElseThrow();
         assertThat(renamed.version()).isEqualTo(dune.version() + 1);
@@ -233,7 +233,7 @@ class DaoTest {
     }
 
     @Test
-    void anUpsertOfSomeColumnsCountsTheVersion() {
+    void aPartialUpsertIncrementsTheVersion() {
         var dune = books.insert(Book.of("Dune", "Herbert", "12.50"));
         assertThat(books.upsertPresent(dune.withTitle("Dune Messiah")).version()).isOne();
         assertThatExceptionOfType(StaleRow.class).isThrownBy(() -> books.update(dune));
@@ -324,7 +324,7 @@ class DaoTest {
     }
 
     @Test
-    void aValueThatOnlyTheDatabaseFindsTooLargeIsTheFaultOfItsCaller() {
+    void aValueOutOfRangeIsAClientError() {
         assumeThat(dialect).as("it stores numbers of any size").isNotEqualTo(Dialect.SQLITE);
         database.jooq()
                 .alterTable("loan")

@@ -61,7 +61,7 @@ class FailuresTest {
     }
 
     @Test
-    void aTransactionWhoseServerIsLostWasNotDoneAndThePoolRecovers() {
+    void aLostConnectionRollsBackAndThePoolRecovers() {
         try (var server = DatabaseServer.postgres();
                 var database = Database.at(server.newDatabase())) {
             Tables.update(database, Book.class);
@@ -126,7 +126,7 @@ class FailuresTest {
     }
 
     @Test
-    void aCallThatFindsNoFreeConnectionSaysSoAndOthersGoOn() {
+    void anExhaustedPoolTimesOutAndRecovers() {
         var settings =
                 Settings.none()
                         .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
@@ -164,7 +164,7 @@ class FailuresTest {
     }
 
     @Test
-    void aChangeThatWasSentBeforeItsConnectionWasLostMayBeDone() {
+    void aWriteOnALostConnectionHasAnUnknownOutcome() {
         try (var database = Database.at(Databases.create(Dialect.POSTGRES))) {
             var sql = database.jooq();
             sql.execute("create table account (balance int)");
@@ -193,7 +193,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @EnumSource(names = {"H2", "MARIADB", "MYSQL"})
-    void aTextThatAnEnumOfTheDatabaseLacksIsTheFaultOfItsCaller(Dialect dialect) {
+    void anInvalidEnumValueIsAClientError(Dialect dialect) {
         try (var database = Database.at(Databases.create(dialect))) {
             Tables.update(database, Word.class);
             database.jooq()

@@ -52,7 +52,7 @@ class RefusedRecordsTest {
                     @Table(name = "x") record Column(@Id String value, String title, int Column) {}
                     @Table record Wrong(@Id long wrong, @Id long dao, String cells, String row) {}
                     """)
-    void classesOfOthersAndTheirNamesAreLeftAlone(String type) throws IOException {
+    void jpaEntitiesAndClashingNamesCompile(String type) throws IOException {
         assertThat(errors(type)).isEmpty();
     }
 

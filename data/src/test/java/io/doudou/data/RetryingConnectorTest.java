@@ -32,12 +32,12 @@ class RetryingConnectorTest {
         for (int attempt = 0; attempt < 10; attempt++) {
             ticker.awaitSleepers(1);
             var before = connector.outage();
-            ticker.advance(RetryingConnector.PAUSE);
+            ticker.advance(RetryingConnector.RETRY_INTERVAL);
             eventually(() -> !connector.outage().equals(before));
         }
         ticker.awaitSleepers(1);
         connector.stop();
-        ticker.advance(RetryingConnector.PAUSE);
+        ticker.advance(RetryingConnector.RETRY_INTERVAL);
 
         assertThatThrownBy(connecting::get).hasCauseInstanceOf(SQLException.class);
         assertThat(connector.outage()).isEmpty();

@@ -15,11 +15,11 @@ import java.util.TimeZone;
 /** Instants are preserved whatever the time zones of the program and the server are. */
 class TimeZonesTest {
 
-    private final TimeZone own = TimeZone.getDefault();
+    private final TimeZone original = TimeZone.getDefault();
 
     @AfterEach
-    void comeHome() {
-        TimeZone.setDefault(own);
+    void restoreTimeZone() {
+        TimeZone.setDefault(original);
     }
 
     @ParameterizedTest

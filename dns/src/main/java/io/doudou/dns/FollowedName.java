@@ -27,13 +27,13 @@ final class FollowedName implements AutoCloseable {
     private static final Logger LOG = System.getLogger(FollowedName.class.getName());
 
     /** How long a service stays cached without a look-up, unless it is watched or offered here. */
-    private static final Duration UNUSED = Duration.ofMinutes(5);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
     /** How long a starting program may be missing from DNS before a warning is logged. */
     private static final Duration MISSING_MAX = Duration.ofMinutes(1);
 
     /** The pause after a failure. */
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private final ServiceRecords records;
     private final String name;
@@ -53,7 +53,7 @@ final class FollowedName implements AutoCloseable {
 
     // Only the background task uses these.
     private boolean isFailing;
-    private boolean isMissed;
+    private boolean hasWarnedMissing;
 
     /**
      * @param refresh the minimum time for which a result is cached
@@ -142,8 +142,8 @@ final class FollowedName implements AutoCloseable {
             received(records.find(name));
             recovered();
             checkOwn();
-        } catch (Unreachable away) {
-            failed(away);
+        } catch (Unreachable unreachable) {
+            failed(unreachable);
         }
     }
 
@@ -152,7 +152,7 @@ final class FollowedName implements AutoCloseable {
     }
 
     synchronized boolean isUnused() {
-        var isWorthKeeping = newest != null && ticker.nanos() - usedNanos <= UNUSED.toNanos();
+        var isWorthKeeping = newest != null && ticker.nanos() - usedNanos <= IDLE_TIMEOUT.toNanos();
         return !isOwn && watches.isEmpty() && !isWorthKeeping;
     }
 
@@ -169,8 +169,8 @@ final class FollowedName implements AutoCloseable {
 
     /** Warns once when this program's own service is missing from DNS. */
     private void checkOwn() {
-        if (isMissing() && !isMissed) {
-            isMissed = true;
+        if (isMissing() && !hasWarnedMissing) {
+            hasWarnedMissing = true;
             LOG.log(
                     Level.WARNING,
                     "this program offers {0}, but DNS has no nodes of it, so others do not find it:"
@@ -188,11 +188,11 @@ final class FollowedName implements AutoCloseable {
         worker.recovered();
     }
 
-    private void failed(Unreachable away) {
+    private void failed(Unreachable unreachable) {
         synchronized (this) {
-            nextNanos = ticker.nanos() + RETRY.toNanos();
+            nextNanos = ticker.nanos() + RETRY_PAUSE.toNanos();
         }
-        var reason = String.valueOf(away.getMessage());
+        var reason = String.valueOf(unreachable.getMessage());
         worker.hindered(reason);
         LOG.log(
                 isFailing ? Level.DEBUG : Level.WARNING,

@@ -37,7 +37,7 @@ final class NameServers {
             Pattern.compile("(\\[[0-9a-fA-F:.%\\w]+]|[\\w.-]+)(?::([0-9]{1,5}))?");
 
     /** How long a negative result is cached when the zone gives no TTL for it. */
-    private static final Duration ABSENT = Duration.ofSeconds(5);
+    private static final Duration NEGATIVE_TTL = Duration.ofSeconds(5);
 
     /** The UDP payload size that every DNS server supports; EDNS requests the larger one below. */
     private static final int SMALL_BYTES_MAX = 512;
@@ -45,8 +45,8 @@ final class NameServers {
     private static final int DATAGRAM_BYTES_MAX = 1280;
 
     private final List<Server> servers;
-    private final List<Name> searched;
-    private final int dots;
+    private final List<Name> searchPath;
+    private final int ndots;
 
     NameServers(Settings settings) {
         var chosen = settings.get(DnsOptions.ADDRESS, PluginOptions.REGISTRY_ADDRESS);
@@ -54,8 +54,8 @@ final class NameServers {
         var addresses = chosen.isBlank() ? system.servers() : addresses(chosen);
         var timeout = settings.get(DnsOptions.TIMEOUT);
         this.servers = addresses.stream().map(each -> server(each, timeout)).toList();
-        this.searched = system.searchPath();
-        this.dots = system.ndots();
+        this.searchPath = system.searchPath();
+        this.ndots = system.ndots();
     }
 
     /**
@@ -101,16 +101,16 @@ final class NameServers {
      *
      * @param records the records of the requested type, including those behind an alias; may be
      *     empty
-     * @param others the additional section, such as the addresses of hosts
+     * @param additional the additional section, such as the addresses of hosts
      * @param timeToLive how long the result may be cached
      */
-    record Answer(List<Record> records, List<Record> others, Duration timeToLive) {
+    record Answer(List<Record> records, List<Record> additional, Duration timeToLive) {
 
         static Duration shortest(Stream<Record> records) {
             return records.map(Record::getTTL)
                     .min(Long::compare)
                     .map(Duration::ofSeconds)
-                    .orElse(ABSENT);
+                    .orElse(NEGATIVE_TTL);
         }
     }
 
@@ -121,10 +121,10 @@ final class NameServers {
             return List.of(name);
         }
         var full = new ArrayList<Name>();
-        for (var domain : searched) {
+        for (var domain : searchPath) {
             full.add(joined(name, domain));
         }
-        full.add(name.labels() > dots ? 0 : full.size(), joined(name, Name.root));
+        full.add(name.labels() > ndots ? 0 : full.size(), joined(name, Name.root));
         return full;
     }
 
@@ -151,9 +151,9 @@ final class NameServers {
      * @throws Unreachable when no server sends a usable response
      * @throws Cancelled when the thread is interrupted
      */
-    Answer ask(Name name, int type) {
+    Answer query(Name name, int type) {
         var failures = new ArrayList<Failure>();
-        return ask(name, type, failures).orElseThrow(() -> unreachable(name, failures));
+        return query(name, type, failures).orElseThrow(() -> unreachable(name, failures));
     }
 
     /**
@@ -161,9 +161,9 @@ final class NameServers {
      *
      * @throws Unreachable when a server fails for another reason
      */
-    Optional<Answer> askIfServed(Name name, int type) {
+    Optional<Answer> queryIfServed(Name name, int type) {
         var failures = new ArrayList<Failure>();
-        var answer = ask(name, type, failures);
+        var answer = query(name, type, failures);
         if (answer.isEmpty() && !failures.stream().allMatch(Failure::isRefusal)) {
             throw unreachable(name, failures);
         }
@@ -192,7 +192,7 @@ final class NameServers {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private Optional<Answer> ask(Name name, int type, List<Failure> failures) {
+    private Optional<Answer> query(Name name, int type, List<Failure> failures) {
         var query = Message.newQuery(Record.newRecord(name, type, DClass.IN));
         for (var server : servers) {
             var response = response(server, query, failures);
@@ -207,12 +207,12 @@ final class NameServers {
     private static @Nullable Message response(
             Server server, Message query, List<Failure> failures) {
         try {
-            var response = whole(server, query);
+            var response = completeResponse(server, query);
             if (isAnswer(response)) {
                 return response;
             }
             failures.add(Failure.of(server, response.getRcode()));
-        } catch (ExecutionException away) {
+        } catch (ExecutionException unreachable) {
             failures.add(new Failure(server.address(), "does not respond"));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -225,20 +225,20 @@ final class NameServers {
      * Consul omits a varying set of nodes that do not fit into a datagram, without marking the
      * response as truncated. So a response that may be incomplete is requested again over TCP.
      */
-    private static Message whole(Server server, Message query)
+    private static Message completeResponse(Server server, Message query)
             throws ExecutionException, InterruptedException {
-        var response = sent(server.client(), query);
+        var response = send(server.client(), query);
         if (response.numBytes() <= SMALL_BYTES_MAX || response.numBytes() > DATAGRAM_BYTES_MAX) {
             return response;
         }
         try {
-            return sent(server.tcpClient(), query);
+            return send(server.tcpClient(), query);
         } catch (ExecutionException noTcp) {
             return response;
         }
     }
 
-    private static Message sent(Resolver client, Message query)
+    private static Message send(Resolver client, Message query)
             throws ExecutionException, InterruptedException {
         return client.sendAsync(query).toCompletableFuture().get();
     }
@@ -254,7 +254,7 @@ final class NameServers {
                         .filter(record -> record.getType() == type)
                         .toList();
         return records.isEmpty()
-                ? new Answer(records, List.of(), absence(response))
+                ? new Answer(records, List.of(), negativeTtl(response))
                 : new Answer(
                         records,
                         response.getSection(Section.ADDITIONAL),
@@ -262,12 +262,12 @@ final class NameServers {
     }
 
     /** The TTL of a negative result, from the zone's SOA record (RFC 2308). */
-    private static Duration absence(Message response) {
+    private static Duration negativeTtl(Message response) {
         return response.getSection(Section.AUTHORITY).stream()
                 .filter(SOARecord.class::isInstance)
                 .map(SOARecord.class::cast)
                 .map(zone -> Duration.ofSeconds(Math.min(zone.getTTL(), zone.getMinimum())))
                 .findFirst()
-                .orElse(ABSENT);
+                .orElse(NEGATIVE_TTL);
     }
 }

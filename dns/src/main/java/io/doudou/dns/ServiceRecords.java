@@ -84,7 +84,7 @@ final class ServiceRecords {
     }
 
     private Found find(String service, ServiceUrl url, Name name) {
-        var srv = servers.ask(name, Type.SRV);
+        var srv = servers.query(name, Type.SRV);
         if (!srv.records().isEmpty()) {
             return ofHosts(service, url, name, srv);
         }
@@ -103,15 +103,15 @@ final class ServiceRecords {
 
     /** The A records of a host; if there are none, its AAAA records. */
     private Answer addresses(Name host) {
-        return addresses(host, servers.ask(host, Type.A));
+        return addresses(host, servers.query(host, Type.A));
     }
 
-    private Answer addresses(Name host, Answer four) {
-        if (!four.records().isEmpty()) {
-            return four;
+    private Answer addresses(Name host, Answer ipv4) {
+        if (!ipv4.records().isEmpty()) {
+            return ipv4;
         }
-        var six = servers.ask(host, Type.AAAA);
-        return new Answer(six.records(), List.of(), shorter(four.timeToLive(), six.timeToLive()));
+        var ipv6 = servers.query(host, Type.AAAA);
+        return new Answer(ipv6.records(), List.of(), shorter(ipv4.timeToLive(), ipv6.timeToLive()));
     }
 
     private Found ofHosts(String service, ServiceUrl url, Name name, Answer answer) {
@@ -128,7 +128,7 @@ final class ServiceRecords {
             var host =
                     hosts.computeIfAbsent(
                             record.getTarget(),
-                            target -> url.isEncrypted() ? named(target) : found(target, answer));
+                            target -> url.isEncrypted() ? named(target) : resolve(target, answer));
             timeToLive = shorter(timeToLive, host.timeToLive());
             host.text()
                     .map(text -> url.at(text, record.getPort()))
@@ -150,9 +150,9 @@ final class ServiceRecords {
     }
 
     /** Prefers the addresses that the server included in the additional section. */
-    private Host found(Name target, Answer answer) {
+    private Host resolve(Name target, Answer answer) {
         var sent =
-                answer.others().stream()
+                answer.additional().stream()
                         .filter(record -> record.getName().equals(target))
                         .filter(record -> record instanceof ARecord || record instanceof AAAARecord)
                         .min(Comparator.comparingInt(Record::getType));
@@ -160,8 +160,8 @@ final class ServiceRecords {
             return new Host(sent.map(ServiceRecords::text), Answer.shortest(sent.stream()));
         }
         // A host may be in a zone that these servers refuse; the system can resolve its name.
-        return servers.askIfServed(target, Type.A)
-                .map(four -> first(addresses(target, four)))
+        return servers.queryIfServed(target, Type.A)
+                .map(ipv4 -> first(addresses(target, ipv4)))
                 .orElseGet(() -> named(target));
     }
 
@@ -199,8 +199,8 @@ final class ServiceRecords {
 
     private static String text(Record address) {
         InetAddress known =
-                address instanceof ARecord four
-                        ? four.getAddress()
+                address instanceof ARecord ipv4
+                        ? ipv4.getAddress()
                         : ((AAAARecord) address).getAddress();
         return known.getHostAddress();
     }

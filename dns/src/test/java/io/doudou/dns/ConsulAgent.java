@@ -43,10 +43,10 @@ final class ConsulAgent implements AutoCloseable {
                         "-hcl=ports { grpc = -1 }",
                         "-hcl=performance { raft_multiplier = 1 }",
                         "-hcl=disable_update_check = true"));
-        process.await(this::knowsItself);
+        process.await(this::isInCatalog);
     }
 
-    private boolean knowsItself() {
+    private boolean isInCatalog() {
         try {
             var nodes = HttpRequest.newBuilder(uri("catalog/nodes")).build();
             return send(nodes).contains("machine");

@@ -104,7 +104,7 @@ final class EtcdGateway implements AutoCloseable {
     }
 
     /** The local address from which etcd is reached; empty when both are on one machine. */
-    Optional<String> seesUsAt() {
+    Optional<String> localAddress() {
         return members.seesUsAt();
     }
 
@@ -122,10 +122,10 @@ final class EtcdGateway implements AutoCloseable {
     }
 
     private Optional<GatewayReply> callMember(String path, byte[] json) {
-        var used = login();
+        var usedToken = login();
         var response = exchange(path, json);
-        if (isLoginOver(response.statusCode(), response.body())) {
-            logout(used);
+        if (isLoginExpired(response.statusCode(), response.body())) {
+            logout(usedToken);
             login();
             response = exchange(path, json);
         }
@@ -146,26 +146,27 @@ final class EtcdGateway implements AutoCloseable {
      * @throws Unreachable when the connection breaks earlier, or the member has no leader
      * @throws IllegalArgumentException when etcd refuses the login or the request
      */
-    void watch(JsonCodec.Write<EtcdGateway> body, Duration atMost, Consumer<GatewayReply> line) {
-        var used = login();
+    void watch(
+            JsonCodec.Write<EtcdGateway> body, Duration maxDuration, Consumer<GatewayReply> line) {
+        var usedToken = login();
         var json = JsonWriter.write(body, this);
         try {
-            members.callOnce(() -> watchMember(json, atMost, line));
+            members.callOnce(() -> watchMember(json, maxDuration, line));
         } catch (IllegalArgumentException refused) {
-            logout(used);
+            logout(usedToken);
             throw refused;
         }
     }
 
     private Optional<GatewayReply> watchMember(
-            byte[] json, Duration atMost, Consumer<GatewayReply> line) {
+            byte[] json, Duration maxDuration, Consumer<GatewayReply> line) {
         var last = new CompletableFuture<GatewayReply>();
         var response = members.sendAsync(request(WATCH, json), lines(line, last));
         var _ =
                 response.whenComplete(
                         (ended, failure) -> last.completeExceptionally(end(ended, failure)));
         try {
-            var end = members.await(last, atMost);
+            var end = members.await(last, maxDuration);
             end.ifPresent(this::requireOrdinaryEnd);
             return end;
         } finally {
@@ -175,8 +176,8 @@ final class EtcdGateway implements AutoCloseable {
 
     private Throwable end(@Nullable HttpResponse<byte[]> ended, @Nullable Throwable failure) {
         if (ended == null) {
-            return failure instanceof CompletionException around && around.getCause() != null
-                    ? around.getCause()
+            return failure instanceof CompletionException wrapper && wrapper.getCause() != null
+                    ? wrapper.getCause()
                     : Objects.requireNonNull(failure);
         }
         return ended.statusCode() == OK
@@ -196,8 +197,8 @@ final class EtcdGateway implements AutoCloseable {
     /** Streams the lines of a response to the callback; buffers the body of an error. */
     private static BodyHandler<byte[]> lines(
             Consumer<GatewayReply> line, CompletableFuture<GatewayReply> last) {
-        return head ->
-                head.statusCode() == OK
+        return responseInfo ->
+                responseInfo.statusCode() == OK
                         ? BodySubscribers.fromLineSubscriber(
                                 new Lines(line, last), _ -> new byte[0], UTF_8, "\n")
                         : BodySubscribers.ofByteArray();
@@ -259,13 +260,13 @@ final class EtcdGateway implements AutoCloseable {
         out.endObject();
     }
 
-    private synchronized void logout(String used) {
-        if (token.equals(used)) {
+    private synchronized void logout(String usedToken) {
+        if (token.equals(usedToken)) {
             token = "";
         }
     }
 
-    private boolean isLoginOver(int status, byte[] body) {
+    private boolean isLoginExpired(int status, byte[] body) {
         return !user.isEmpty()
                 && (status == UNAUTHORIZED
                         || (status != OK && new String(body, UTF_8).contains(OLD_LOGIN)));

@@ -48,7 +48,7 @@ public final class EtcdRegistry extends LeasedRegistry {
 
     @Override
     public Optional<String> host() {
-        return gateway.seesUsAt();
+        return gateway.localAddress();
     }
 
     @Override

@@ -109,9 +109,9 @@ record GatewayReply(
     }
 
     /** In streams the response is the only field of an object. */
-    private static GatewayReply readResult(JsonReader in, JsonObject around) {
+    private static GatewayReply readResult(JsonReader in, JsonObject outer) {
         var result = read(in);
-        while (around.next() >= 0) {
+        while (outer.next() >= 0) {
             in.skip();
         }
         return result;

@@ -34,10 +34,10 @@ final class LeasedKeys implements RenewedNodes.Store {
     public void write(Service single) {
         var key = key(single);
         var known = leases.get(key);
-        if (known == null || !isWritten(single, key, known)) {
+        if (known == null || !tryWrite(single, key, known)) {
             var lease = gateway.call("lease/grant", this::writeGrant).orElseThrow().lease();
             leases.put(key, lease);
-            if (!isWritten(single, key, lease)) {
+            if (!tryWrite(single, key, lease)) {
                 leases.remove(key);
                 throw new Unreachable("etcd has ended the lease of " + key + " at once");
             }
@@ -56,7 +56,7 @@ final class LeasedKeys implements RenewedNodes.Store {
     }
 
     /** Writes a key; false when its lease has ended. */
-    private boolean isWritten(Service single, String key, long lease) {
+    private boolean tryWrite(Service single, String key, long lease) {
         var value = MicroJson.write(MicroForm.of(single, single.nodes().getFirst(), "etcd"));
         return gateway.call(
                         "kv/put",
@@ -79,7 +79,7 @@ final class LeasedKeys implements RenewedNodes.Store {
         if (lease == null) {
             return false;
         }
-        if (ask("lease/keepalive", lease) <= 0) {
+        if (remainingTtl("lease/keepalive", lease) <= 0) {
             leases.remove(key);
             return false;
         }
@@ -90,7 +90,7 @@ final class LeasedKeys implements RenewedNodes.Store {
                 .contains(key);
     }
 
-    private long ask(String path, long lease) {
+    private long remainingTtl(String path, long lease) {
         return gateway.call(path, (out, _) -> writeLease(out, lease)).orElseThrow().ttlSeconds();
     }
 

@@ -23,7 +23,7 @@ final class WatchedKeys implements LeasedRegistry.Reader {
      * How long one watch lasts. Then everything is read again, because a watch may not report that
      * its member's machine has vanished, or that the revision was compacted.
      */
-    private static final Duration WATCH = Duration.ofSeconds(30);
+    private static final Duration WATCH_DURATION = Duration.ofSeconds(30);
 
     private final EtcdGateway gateway;
 
@@ -90,9 +90,9 @@ final class WatchedKeys implements LeasedRegistry.Reader {
         nodes.accept(nodes(service, found));
         gateway.watch(
                 (out, _) -> writeWatch(out, prefix, found.revision() + 1),
-                WATCH,
+                WATCH_DURATION,
                 line -> {
-                    if (change(found.byKey(), line)) {
+                    if (applyEvents(found.byKey(), line)) {
                         nodes.accept(nodes(service, found));
                     }
                 });
@@ -110,7 +110,7 @@ final class WatchedKeys implements LeasedRegistry.Reader {
     }
 
     /** Applies the events of a line; returns whether there was a change. */
-    private static boolean change(Map<String, Service> found, GatewayReply line) {
+    private static boolean applyEvents(Map<String, Service> found, GatewayReply line) {
         for (var event : line.events()) {
             if (event.isDelete()) {
                 found.remove(event.entry().key());

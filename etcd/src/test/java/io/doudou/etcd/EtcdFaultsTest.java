@@ -34,7 +34,7 @@ import java.util.Random;
 class EtcdFaultsTest {
 
     /** A registration as go-micro writes it. */
-    private static final String OF_GO =
+    private static final String GO_REGISTRATION =
             """
             {"name":"users","version":"latest","metadata":null,"endpoints":[],"nodes":[
             {"metadata":{"protocol":"mucp"},"id":"users-go","address":"10.0.0.7:4000"}]}\
@@ -54,7 +54,7 @@ class EtcdFaultsTest {
     void aNodeThatIsNoLongerRenewedIsGone() throws Exception {
         try (var registry = open(server.settings());
                 var watch = registry.watch("users")) {
-            put("/micro/registry/users/users-go", OF_GO, "");
+            put("/micro/registry/users/users-go", GO_REGISTRATION, "");
             var node = new Node("users-go", "10.0.0.7:4000", Map.of("protocol", "mucp"));
             seen(watch, 1);
             assertThat(registry.lookup("users")).allMatch(each -> each.nodes().contains(node));
@@ -67,12 +67,12 @@ class EtcdFaultsTest {
     private boolean isLeasedForASecond() {
         var lease = server.post("lease/grant", "{\"TTL\":1,\"ID\":7}");
         assertThat(lease).contains("\"ID\":\"7\"");
-        return put("/micro/registry/users/users-go", OF_GO, ",\"lease\":7").contains("revision");
+        return put("/micro/registry/users/users-go", GO_REGISTRATION, ",\"lease\":7")
+                .contains("revision");
     }
 
     @Test
-    void aServerThatReturnsWithoutItsDataKnowsTheNodesAgainAndNoClientMissesThem()
-            throws Exception {
+    void nodesAreReRegisteredAfterDataLossAndWatchesKeepThem() throws Exception {
         var quick = server.settings().with(EtcdOptions.TIMEOUT, Duration.ofSeconds(2));
         try (var registry = open(quick);
                 var watch = registry.watch("users")) {
@@ -99,7 +99,7 @@ class EtcdFaultsTest {
         var quick = server.settings().with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(100));
         try (var registry = open(quick)) {
             registry.register(service("users", "a"));
-            server.forgetAll();
+            server.deleteAll();
             eventually(() -> count(registry) == 1);
         }
     }
@@ -108,7 +108,7 @@ class EtcdFaultsTest {
     void theValueOfAnotherProgramUnderTheSameKeyStaysWhenOursEnds() {
         try (var ours = open(server.settings())) {
             ours.register(service("users", "users-go"));
-            put("/micro/registry/users/users-go", OF_GO, "");
+            put("/micro/registry/users/users-go", GO_REGISTRATION, "");
         }
         try (var registry = open(server.settings())) {
             assertThat(registry.lookup("users")).isNotEmpty();
@@ -140,7 +140,7 @@ class EtcdFaultsTest {
     }
 
     @Test
-    void aDatabaseThatIsFullIsNamedAndTheNodeRegisteredWhenThereIsSpace() throws Exception {
+    void aFullDatabaseIsReportedAndRegistrationIsRetried() throws Exception {
         for (var reply = ""; !reply.contains("space exceeded"); ) {
             reply = put("fill", "x".repeat(50_000), "");
         }
@@ -194,9 +194,9 @@ class EtcdFaultsTest {
 
     @Test
     void anotherMemberIsAskedWhenOneDoesNotRespond() throws Exception {
-        var away = EtcdServer.prepare("http");
-        var both = away.url() + "," + server.url();
-        try (away;
+        var unreachable = EtcdServer.prepare("http");
+        var both = unreachable.url() + "," + server.url();
+        try (unreachable;
                 var registry = open(server.settings().with(EtcdOptions.ADDRESS, both));
                 var watch = registry.watch("users")) {
             registry.register(service("users", "a"));
@@ -222,7 +222,7 @@ class EtcdFaultsTest {
     static int count(Registry registry, String service) {
         try {
             return count(registry.lookup(service));
-        } catch (ServiceException away) {
+        } catch (ServiceException unreachable) {
             return -1;
         }
     }

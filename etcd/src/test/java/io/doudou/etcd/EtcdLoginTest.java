@@ -44,11 +44,11 @@ class EtcdLoginTest {
                 server.settings()
                         .with(EtcdOptions.TRUST, certificate.certificate().toString())
                         .with(EtcdOptions.PASSWORD, "secret");
-        eventually(EtcdLoginTest::isThere);
-        allow();
+        eventually(EtcdLoginTest::isReady);
+        enableAuth();
     }
 
-    private static boolean isThere() {
+    private static boolean isReady() {
         try (var registry = open(trusting)) {
             return registry.list().isEmpty();
         } catch (Unreachable notYet) {
@@ -57,7 +57,7 @@ class EtcdLoginTest {
     }
 
     /** The user {@code shop} may use the keys of the registry, {@code guest} may do nothing. */
-    private static void allow() {
+    private static void enableAuth() {
         try (var gateway = new EtcdGateway(trusting)) {
             for (var name : new String[] {"root", "shop", "guest"}) {
                 call(gateway, "auth/role/add", "name", name);

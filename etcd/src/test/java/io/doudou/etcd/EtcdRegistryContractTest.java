@@ -39,7 +39,7 @@ class EtcdRegistryContractTest extends RegistryContract {
 
     @Override
     protected Registry open() {
-        server.forgetAll();
+        server.deleteAll();
         return new EtcdRegistry(server.settings(), Ticker.system(), new Random(1));
     }
 

@@ -103,7 +103,7 @@ final class EtcdServer implements AutoCloseable {
         try {
             var sent = headers.length == 0 ? request : request.headers(headers);
             return http.send(sent.build(), BodyHandlers.ofString(UTF_8)).body();
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return "";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -116,7 +116,7 @@ final class EtcdServer implements AutoCloseable {
     }
 
     /** Deletes everything that earlier tests have left. */
-    void forgetAll() {
+    void deleteAll() {
         post("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
     }
 

@@ -60,7 +60,7 @@ public final class EurekaRegistry extends LeasedRegistry {
 
     @Override
     public Optional<String> host() {
-        return servers.seesUsAt();
+        return servers.localAddress();
     }
 
     @Override

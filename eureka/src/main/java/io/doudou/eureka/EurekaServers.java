@@ -54,10 +54,10 @@ final class EurekaServers implements AutoCloseable {
 
     private static String login(Settings settings) {
         var user = settings.get(EurekaOptions.USER);
-        var both = user + ":" + settings.get(EurekaOptions.PASSWORD);
+        var credentials = user + ":" + settings.get(EurekaOptions.PASSWORD);
         return user.isEmpty()
                 ? ""
-                : "Basic " + Base64.getEncoder().encodeToString(both.getBytes(UTF_8));
+                : "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
     }
 
     static boolean areAddresses(String text) {
@@ -75,7 +75,7 @@ final class EurekaServers implements AutoCloseable {
     }
 
     /** The local address from which Eureka is reached; empty when both are on one machine. */
-    Optional<String> seesUsAt() {
+    Optional<String> localAddress() {
         return servers.seesUsAt();
     }
 
@@ -123,19 +123,20 @@ final class EurekaServers implements AutoCloseable {
     private RuntimeException refusal(HttpResponse<byte[]> response) {
         var status = response.statusCode();
         var message = "%s refuses: %d%s".formatted(servers, status, explanation(response));
-        var isLater = status / 100 != 4 || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS;
-        return isLater ? new Unreachable(message) : new IllegalArgumentException(message);
+        var isRetryable =
+                status / 100 != 4 || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS;
+        return isRetryable ? new Unreachable(message) : new IllegalArgumentException(message);
     }
 
     private static String explanation(HttpResponse<byte[]> response) {
         var user = EurekaOptions.USER.key();
-        var words = words(response);
+        var errorText = errorText(response);
         return switch (response.statusCode()) {
             case BAD_REQUEST ->
-                    words.isBlank()
+                    errorText.isBlank()
                             ? "; names of services and ids of nodes may have no slash or backslash,"
                                     + " and 8 KiB as a URL"
-                            : words;
+                            : errorText;
             case UNAUTHORIZED -> "; see %s and %s".formatted(user, EurekaOptions.PASSWORD.key());
             case FORBIDDEN ->
                     "; the user in %s may not do that, or the server protects /eureka/** against CSRF"
@@ -143,12 +144,12 @@ final class EurekaServers implements AutoCloseable {
             case NOT_FOUND ->
                     "; %s must include the path of the server, which is /eureka in Spring Cloud"
                             .formatted(EurekaOptions.ADDRESS.key());
-            default -> words;
+            default -> errorText;
         };
     }
 
     /** The server's error text, unless it is a web page. */
-    private static String words(HttpResponse<byte[]> response) {
+    private static String errorText(HttpResponse<byte[]> response) {
         var type = response.headers().firstValue("Content-Type").orElse("");
         var text = new String(response.body(), UTF_8).strip();
         return type.startsWith("text/plain") && text.length() <= REASON_CHARS_MAX ? " " + text : "";

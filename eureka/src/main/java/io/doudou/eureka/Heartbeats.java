@@ -7,7 +7,7 @@ import io.doudou.registry.Service;
 /** Registrations in Eureka, which a heartbeat keeps alive. Thread-safe. */
 final class Heartbeats implements RenewedNodes.Store {
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY_BODY = new byte[0];
 
     private final EurekaServers servers;
     private final Lease lease;
@@ -30,11 +30,11 @@ final class Heartbeats implements RenewedNodes.Store {
 
     @Override
     public boolean renew(Service single) {
-        return servers.send("PUT", Instance.of(single).path(), NOTHING).isPresent();
+        return servers.send("PUT", Instance.of(single).path(), EMPTY_BODY).isPresent();
     }
 
     @Override
     public void remove(Service single) {
-        servers.send("DELETE", Instance.of(single).path(), NOTHING);
+        servers.send("DELETE", Instance.of(single).path(), EMPTY_BODY);
     }
 }

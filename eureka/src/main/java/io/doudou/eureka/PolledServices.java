@@ -21,19 +21,19 @@ import java.util.function.Consumer;
  */
 final class PolledServices implements LeasedRegistry.Reader {
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY_BODY = new byte[0];
 
     /** The connect timeout of the check; a node that is only slow is kept. */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
     /** How many nodes are checked concurrently. */
-    private static final int TRIED_MAX = 32;
+    private static final int CHECKS_MAX = 32;
 
     private final EurekaServers servers;
     private final Duration refresh;
     private final boolean isChecked;
     private final Ticker ticker;
-    private final Semaphore tried = new Semaphore(TRIED_MAX);
+    private final Semaphore checkPermits = new Semaphore(CHECKS_MAX);
 
     PolledServices(EurekaServers servers, Duration refresh, boolean isChecked, Ticker ticker) {
         this.servers = servers;
@@ -49,7 +49,7 @@ final class PolledServices implements LeasedRegistry.Reader {
 
     /** Returns one service for each node. Eureka ignores the case of names. */
     private List<Service> listed(String name) {
-        return servers.send("GET", Instance.path(name), NOTHING).map(Instance::read).stream()
+        return servers.send("GET", Instance.path(name), EMPTY_BODY).map(Instance::read).stream()
                 .flatMap(List::stream)
                 .filter(each -> each.isUp() && each.name().equalsIgnoreCase(name))
                 .map(each -> MicroForm.restored(each.single()))
@@ -63,7 +63,7 @@ final class PolledServices implements LeasedRegistry.Reader {
 
     @Override
     public List<String> names() {
-        return servers.send("GET", "/apps", NOTHING).map(Instance::read).stream()
+        return servers.send("GET", "/apps", EMPTY_BODY).map(Instance::read).stream()
                 .flatMap(List::stream)
                 .map(Instance::name)
                 .distinct()
@@ -101,14 +101,14 @@ final class PolledServices implements LeasedRegistry.Reader {
     }
 
     private boolean accepts(Service single) throws InterruptedException {
-        tried.acquire();
+        checkPermits.acquire();
         try {
-            return Reach.of(single.nodes().getFirst().address(), PATIENCE) != Reach.REFUSED;
+            return Reach.of(single.nodes().getFirst().address(), CONNECT_TIMEOUT) != Reach.REFUSED;
         } catch (IllegalArgumentException noHost) {
             // A transport address, such as a queue name, has no port to check.
             return true;
         } finally {
-            tried.release();
+            checkPermits.release();
         }
     }
 }

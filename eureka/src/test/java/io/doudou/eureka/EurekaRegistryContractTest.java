@@ -45,7 +45,7 @@ import java.util.Random;
 class EurekaRegistryContractTest extends RegistryContract {
 
     /** As the client of Spring Cloud 5 registers {@code spring.application.name=orders}. */
-    private static final String OF_SPRING =
+    private static final String SPRING_REGISTRATION =
             """
             {"instance":{"instanceId":"web1:orders:8080","app":"ORDERS","ipAddr":"127.0.0.1",
             "hostName":"127.0.0.1","vipAddress":"orders","secureVipAddress":"orders","status":"UP",
@@ -99,7 +99,7 @@ class EurekaRegistryContractTest extends RegistryContract {
             var apps = HttpRequest.newBuilder(URI.create(server.url() + "/apps/ORDERS"));
             var sent =
                     apps.header("Content-Type", "application/json")
-                            .POST(BodyPublishers.ofString(OF_SPRING))
+                            .POST(BodyPublishers.ofString(SPRING_REGISTRATION))
                             .build();
             assertThat(http.send(sent, BodyHandlers.ofString()).statusCode()).isEqualTo(204);
             eventually(() -> !registry.lookup("orders").isEmpty());
@@ -130,8 +130,7 @@ class EurekaRegistryContractTest extends RegistryContract {
     }
 
     @Test
-    void aServerThatReturnsWithoutItsDataKnowsTheNodesAgainAndNoClientMissesThem()
-            throws Exception {
+    void nodesAreReRegisteredAfterDataLossAndWatchesKeepThem() throws Exception {
         try (var registry = open();
                 var watch = registry.watch("orders")) {
             registry.register(orders("http://127.0.0.1:1"));

@@ -49,7 +49,7 @@ class LibraryTest {
     }
 
     @Test
-    void aPatchChangesWhatItSaysAndNothingElse() {
+    void aPatchChangesOnlyTheGivenFields() {
         var emma = add("Emma", "Jane Austen", 2);
         var remarked =
                 new BookChange(

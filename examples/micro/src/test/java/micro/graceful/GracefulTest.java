@@ -23,11 +23,11 @@ class GracefulTest {
         try (var service = Program.serve(Graceful.class);
                 var caller = application(Map.of("GREETER", service.address()))) {
             var greeter = GreeterClient.of(caller.client("greeter"));
-            var answer =
+            var response =
                     CompletableFuture.supplyAsync(() -> greeter.hello(new HelloRequest("John")));
             service.expect("working for John");
             service.terminate();
-            assertThat(answer.get()).isEqualTo(new HelloResponse("Hello John, done"));
+            assertThat(response.get()).isEqualTo(new HelloResponse("Hello John, done"));
             assertThat(service.status()).isZero();
         }
     }

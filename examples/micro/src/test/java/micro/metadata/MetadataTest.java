@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MetadataTest {
 
     @Test
-    void whatTheCallerSentAlongReachesTheHandler() {
+    void callMetadataReachesTheHandler() {
         assertThat(Printed.by(Metadata::main)).contains("Hello John, user john of script");
     }
 }

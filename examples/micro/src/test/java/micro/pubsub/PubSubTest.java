@@ -13,13 +13,13 @@ class PubSubTest {
     @Test
     void everybodyGetsAllEventsAndTheMembersOfAQueueShareThem() {
         var printed = Printed.by(PubSub::main);
-        assertThat(said(printed, "[lambda] ")).containsExactly("1", "2", "3");
-        assertThat(said(printed, "[object] ")).containsExactly("1", "2", "3");
-        assertThat(said(printed, " in the queue] ")).containsExactlyInAnyOrder("1", "2", "3");
+        assertThat(received(printed, "[lambda] ")).containsExactly("1", "2", "3");
+        assertThat(received(printed, "[object] ")).containsExactly("1", "2", "3");
+        assertThat(received(printed, " in the queue] ")).containsExactlyInAnyOrder("1", "2", "3");
     }
 
     /** The numbers of the events that a subscriber got. */
-    private static List<String> said(List<String> printed, String subscriber) {
+    private static List<String> received(List<String> printed, String subscriber) {
         return printed.stream()
                 .filter(line -> line.contains(subscriber))
                 .map(line -> line.replaceFirst(".*no ", ""))

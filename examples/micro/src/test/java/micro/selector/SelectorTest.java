@@ -18,11 +18,12 @@ class SelectorTest {
     private static final int CALLS = 10;
 
     private final Cluster cluster = new Cluster();
-    private String here = "";
+    private String localAddress = "";
 
     @BeforeEach
     void startTwoNodes() {
-        here = Server.serve(cluster.join("--node-metadata", "datacenter=local")).start().address();
+        localAddress =
+                Server.serve(cluster.join("--node-metadata", "datacenter=local")).start().address();
         Server.serve(cluster.join("--node-metadata", "datacenter=far")).start();
     }
 
@@ -38,7 +39,7 @@ class SelectorTest {
         Cluster.nodes(2, () -> hello(any));
         var local = DataCenter.local(app);
         for (int i = 0; i < CALLS; i++) {
-            assertThat(hello(local)).isEqualTo(here + ": Hello John");
+            assertThat(hello(local)).isEqualTo(localAddress + ": Hello John");
         }
     }
 

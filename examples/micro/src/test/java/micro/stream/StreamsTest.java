@@ -18,17 +18,17 @@ class StreamsTest {
     private static final String[] ALL = {"got 1", "got 2", "got 3", "sum 6", "echo 1", "echo 3"};
 
     @Test
-    void valuesComeAndGoOneAfterAnother() {
+    void streamsWorkInOneProcess() {
         assertThat(Printed.by(Streams::main)).containsSubsequence(ALL);
     }
 
     @Test
-    void thatIsTheSameBetweenTwoApplications() {
+    void streamsWorkOverHttp() {
         assertThat(Printed.by(StreamsTest::callOverHttp)).containsSubsequence(ALL);
     }
 
     @Test
-    void thatIsTheSameOverAnotherTransport() {
+    void streamsWorkOverTheInMemoryTransport() {
         assertThat(Printed.by(StreamsTest::callOverTransport)).containsSubsequence(ALL);
     }
 

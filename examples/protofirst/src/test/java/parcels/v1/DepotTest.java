@@ -41,7 +41,7 @@ class DepotTest {
 
     @ParameterizedTest
     @CsvSource({"http, json", "mucp, json", "mucp, protobuf", "grpc, protobuf"})
-    void recordsArriveAsTheyWereHoweverTheyTravel(String protocol, String codec) {
+    void recordsRoundTripOverEveryProtocolAndCodec(String protocol, String codec) {
         try (var depot = start();
                 var caller = caller(depot, protocol, codec)) {
             var parcels = ParcelsClient.of(caller.client("parcels.v1"));
@@ -76,11 +76,14 @@ class DepotTest {
         try (var depot = start();
                 var http = HttpClient.newHttpClient()) {
             var json = "{\"receiver\":\"Ada\",\"payment\":{\"type\":\"stamps\",\"value\":85}}";
-            var sent = HttpRequest.newBuilder(URI.create(depot.address() + "/send"));
-            sent.header("Content-Type", "application/json").POST(BodyPublishers.ofString(json));
-            var ticket = http.send(sent.build(), BodyHandlers.ofString());
-            var asked = HttpRequest.newBuilder(URI.create(depot.address() + "/parcel?number=1"));
-            var parcel = http.send(asked.build(), BodyHandlers.ofString());
+            var postRequest = HttpRequest.newBuilder(URI.create(depot.address() + "/send"));
+            postRequest
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString(json));
+            var ticket = http.send(postRequest.build(), BodyHandlers.ofString());
+            var getRequest =
+                    HttpRequest.newBuilder(URI.create(depot.address() + "/parcel?number=1"));
+            var parcel = http.send(getRequest.build(), BodyHandlers.ofString());
 
             assertThat(ticket.body()).isEqualTo("{\"number\":1}");
             assertThat(parcel.body())
@@ -104,9 +107,9 @@ class DepotTest {
             var ticket = send(depot, "{\"receiver\":\"Ada\"," + payment + ",\"grams\":7}");
 
             assertThat(ticket.body()).isEqualTo("{\"number\":1}");
-            var kept = ParcelsClient.of(depot.client("parcels.v1")).getParcel(new Ticket(1));
-            assertThat(kept.payment()).isEqualTo(PARCEL.payment());
-            assertThat(kept.grams()).isEqualTo(7);
+            var stored = ParcelsClient.of(depot.client("parcels.v1")).getParcel(new Ticket(1));
+            assertThat(stored.payment()).isEqualTo(PARCEL.payment());
+            assertThat(stored.grams()).isEqualTo(7);
         }
     }
 
@@ -134,31 +137,32 @@ class DepotTest {
 
     /** The caller behaves like a program that uses a protobuf library. */
     @Test
-    void routesSpeakTheJsonOfProtobufWithCallersThatNameIt()
-            throws IOException, InterruptedException {
+    void routesUseProtobufJsonWhenTheCallerRequestsIt() throws IOException, InterruptedException {
         try (var depot = start();
                 var http = HttpClient.newHttpClient()) {
             var type = "application/protobuf+json";
             var json = "{\"receiver\":\"Ada\",\"state\":2,\"stamps\":85}";
-            var sent =
+            var postRequest =
                     HttpRequest.newBuilder(URI.create(depot.address() + "/send"))
                             .headers("Content-Type", type, "Accept", type)
                             .POST(BodyPublishers.ofString(json));
-            assertThat(http.send(sent.build(), BodyHandlers.ofString()).body())
+            assertThat(http.send(postRequest.build(), BodyHandlers.ofString()).body())
                     .isEqualTo("{\"number\":1}");
 
-            var asked = HttpRequest.newBuilder(URI.create(depot.address() + "/parcel?number=1"));
-            var ours = http.send(asked.build(), BodyHandlers.ofString());
-            var theirs = http.send(asked.header("Accept", type).build(), BodyHandlers.ofString());
+            var getRequest =
+                    HttpRequest.newBuilder(URI.create(depot.address() + "/parcel?number=1"));
+            var plainJson = http.send(getRequest.build(), BodyHandlers.ofString());
+            var protobufJson =
+                    http.send(getRequest.header("Accept", type).build(), BodyHandlers.ofString());
 
-            assertThat(ours.body()).contains("\"payment\":{\"type\":\"stamps\",\"value\":85}");
-            assertThat(ours.headers().firstValue("Content-Type")).contains("application/json");
-            assertThat(theirs.body())
+            assertThat(plainJson.body()).contains("\"payment\":{\"type\":\"stamps\",\"value\":85}");
+            assertThat(plainJson.headers().firstValue("Content-Type")).contains("application/json");
+            assertThat(protobufJson.body())
                     .isEqualTo(
                             "{\"receiver\":\"Ada\",\"grams\":0,\"state\":2,\"stamps\":85,"
                                     + "\"sent\":null}");
-            assertThat(theirs.headers().firstValue("Content-Type")).contains(type);
-            assertThat(theirs.headers().firstValue("Vary"))
+            assertThat(protobufJson.headers().firstValue("Content-Type")).contains(type);
+            assertThat(protobufJson.headers().firstValue("Vary"))
                     .hasValueSatisfying(names -> assertThat(names).contains("Accept"));
         }
     }
@@ -175,7 +179,7 @@ class DepotTest {
     }
 
     @Test
-    void recordsCrossTheMemoryOfATest() {
+    void recordsRoundTripOverTheInMemoryBackbone() {
         var settings = Settings.load(new String[0], Map.of(), Path.of(""));
         try (var shared = Backbone.inMemory();
                 var depot =
@@ -200,13 +204,13 @@ class DepotTest {
                     "{\"receiver\":\"Ada\",\"grams\":1200,\"state\":\"STATE_ON_ITS_WAY\","
                         + "\"card\":{\"number\":\"4711\"},\"sent\":\"2026-11-22T10:15:30.500Z\"}";
             var ticket = http.send(call(depot, "Send", parcel), BodyHandlers.ofString());
-            var kept =
+            var stored =
                     http.send(
                             call(depot, "GetParcel", "{\"number\":\"1\"}"),
                             BodyHandlers.ofString());
 
             assertThat(ticket.body()).isEqualTo("{\"number\":1}");
-            assertThat(kept.body()).isEqualTo(parcel);
+            assertThat(stored.body()).isEqualTo(parcel);
             assertThat(ParcelsClient.of(depot.client("parcels.v1")).getParcel(new Ticket(1)))
                     .isEqualTo(PARCEL);
         }

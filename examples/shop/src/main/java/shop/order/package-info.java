@@ -1,4 +1,4 @@
-/** The orders of the shop. Sees {@code shop.user} only through {@link shop.user.UserService}. */
+/** The orders of the shop. Uses {@code shop.user} only through {@link shop.user.UserService}. */
 @NullMarked
 package shop.order;
 

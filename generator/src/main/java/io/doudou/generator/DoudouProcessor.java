@@ -53,7 +53,7 @@ public final class DoudouProcessor extends AbstractProcessor {
     /** Other libraries put this annotation on classes; only records are processed here. */
     private static final String TABLE = "jakarta.persistence.Table";
 
-    private static final Set<String> OURS = Set.of(SERVICE, TOPIC, TABLE);
+    private static final Set<String> HANDLED_ANNOTATIONS = Set.of(SERVICE, TOPIC, TABLE);
 
     /** The superclass of generated DAOs. If it is not on the class path, no DAO is generated. */
     private static final String DAO = "io.doudou.data.Dao";
@@ -79,20 +79,20 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
-        MisplacedCallers.warn(annotations, round, processingEnv.getMessager());
+        MisplacedAccessRules.warn(annotations, round, processingEnv.getMessager());
         try {
             var options = ProcessorOptions.read(processingEnv.getOptions());
             for (var type : typesOf(annotations, round)) {
                 if (isService(type)) {
                     process(type, options, round.processingOver());
-                } else if (is(type, TABLE)) {
+                } else if (hasAnnotation(type, TABLE)) {
                     processTable(type, options, round.processingOver());
                 } else {
                     processTopics(type, options, round.processingOver());
                 }
             }
-        } catch (IllegalArgumentException wrongOption) {
-            processingEnv.getMessager().printError(wrongOption.getMessage());
+        } catch (IllegalArgumentException invalidOption) {
+            processingEnv.getMessager().printError(invalidOption.getMessage());
         }
         return false;
     }
@@ -104,7 +104,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         deferred.forEach(name -> types.add(elements().getTypeElement(name)));
         deferred.clear();
         for (var annotation : annotations) {
-            if (!OURS.contains(annotation.getQualifiedName().toString())) {
+            if (!HANDLED_ANNOTATIONS.contains(annotation.getQualifiedName().toString())) {
                 continue;
             }
             for (var element : round.getElementsAnnotatedWith(annotation)) {
@@ -119,19 +119,20 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     /** Whether the type has {@code @Service}. */
     static boolean isService(TypeElement type) {
-        return is(type, SERVICE);
+        return hasAnnotation(type, SERVICE);
     }
 
-    private static boolean is(TypeElement type, String marked) {
+    private static boolean hasAnnotation(TypeElement type, String annotationName) {
         return type.getAnnotationMirrors().stream()
                 .map(annotation -> (TypeElement) annotation.getAnnotationType().asElement())
-                .anyMatch(annotation -> annotation.getQualifiedName().contentEquals(marked));
+                .anyMatch(
+                        annotation -> annotation.getQualifiedName().contentEquals(annotationName));
     }
 
-    private void process(TypeElement type, Options options, boolean isLast) {
+    private void process(TypeElement type, Options options, boolean isLastRound) {
         var reader = new ServiceReader(elements(), options, Comments.of(processingEnv));
         var service = reader.read(type);
-        if (defers(reader, type, isLast)) {
+        if (defers(reader, type, isLastRound)) {
             return;
         }
         boolean isValid = reportAll(reader, Checks.of(service), type);
@@ -139,7 +140,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (!isValid) {
             return;
         }
-        if (service.profile().remote()) {
+        if (service.settings().remote()) {
             write(JavaWriter.writeClient(service, isGeneratedVisible(type)), type);
         } else {
             numbered(service.javaName(), ShapesReader.read(service), type)
@@ -147,23 +148,23 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
     }
 
-    private void processTopics(TypeElement type, Options options, boolean isLast) {
+    private void processTopics(TypeElement type, Options options, boolean isLastRound) {
         var reader = new TopicsReader(elements(), options, Comments.of(processingEnv));
         var topics = reader.read(type);
-        if (!defers(reader, type, isLast) && reportAll(reader, Checks.of(topics), type)) {
+        if (!defers(reader, type, isLastRound) && reportAll(reader, Checks.of(topics), type)) {
             numbered(topics.contract().javaName(), ShapesReader.read(topics), type)
                     .map(shapes -> JavaWriter.write(topics, shapes, isGeneratedVisible(type)))
                     .ifPresent(sources -> write(sources, type));
         }
     }
 
-    private void processTable(TypeElement type, Options options, boolean isLast) {
+    private void processTable(TypeElement type, Options options, boolean isLastRound) {
         if (type.getKind() != ElementKind.RECORD || !isVisible(DAO, type)) {
             return;
         }
         var reader = new TableReader(elements(), options, Comments.of(processingEnv));
         var table = reader.read(type);
-        if (defers(reader, type, isLast)) {
+        if (defers(reader, type, isLastRound)) {
             return;
         }
         reader.problems().forEach(problem -> report(problem, type));
@@ -174,8 +175,8 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     /** Puts the type off until the next round if it refers to one that is not generated yet. */
-    private boolean defers(ModelReader reader, TypeElement type, boolean isLast) {
-        boolean defers = reader.isUnresolved() && !isLast;
+    private boolean defers(ModelReader reader, TypeElement type, boolean isLastRound) {
+        boolean defers = reader.isUnresolved() && !isLastRound;
         if (defers) {
             deferred.add(type.getQualifiedName().toString());
         }
@@ -207,8 +208,8 @@ public final class DoudouProcessor extends AbstractProcessor {
             var numbered = new NumberLocks(processingEnv.getFiler()).number(name, shapes);
             numbered.problems().forEach(problem -> report(problem, type));
             return Optional.of(numbered.shapes()).filter(_ -> numbered.problems().isEmpty());
-        } catch (IllegalArgumentException wrongLock) {
-            processingEnv.getMessager().printError(wrongLock.getMessage(), type);
+        } catch (IllegalArgumentException invalidFile) {
+            processingEnv.getMessager().printError(invalidFile.getMessage(), type);
             return Optional.empty();
         }
     }
@@ -236,9 +237,9 @@ public final class DoudouProcessor extends AbstractProcessor {
                 && (element.getKind() == ElementKind.FIELD || element instanceof TypeElement)) {
             // The Eclipse compiler has no line numbers for record components or nested types.
             var name = record.getSimpleName() + "." + element.getSimpleName() + ": ";
-            messager.printMessage(kind, name + problem.sentence(), outermost(record));
+            messager.printMessage(kind, name + problem.message(), outermost(record));
         } else {
-            messager.printMessage(kind, problem.sentence(), element);
+            messager.printMessage(kind, problem.message(), element);
         }
     }
 

@@ -31,19 +31,19 @@ final class NumberLocks {
      * @throws IllegalArgumentException if a field-number file cannot be read
      */
     NumberLock.Numbered number(JavaName type, Shapes shapes) {
-        var own = lock(type, type.simpleName());
-        return own.number(shapes, lock(type, NumberLock.SHARED));
+        var own = load(type, type.simpleName());
+        return own.number(shapes, load(type, NumberLock.SHARED));
     }
 
-    private NumberLock lock(JavaName type, String of) {
-        var name = of + NumberLock.SUFFIX;
+    private NumberLock load(JavaName type, String baseName) {
+        var name = baseName + NumberLock.SUFFIX;
         try {
             var file = filer.getResource(StandardLocation.CLASS_OUTPUT, type.packageName(), name);
             return NumberLock.parse(file.getCharContent(true).toString());
-        } catch (NoSuchFileException | FileNotFoundException nobodyLocked) {
+        } catch (NoSuchFileException | FileNotFoundException noFile) {
             return NumberLock.EMPTY;
-        } catch (IOException | IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(name + ": " + wrong.getMessage(), wrong);
+        } catch (IOException | IllegalArgumentException failure) {
+            throw new IllegalArgumentException(name + ": " + failure.getMessage(), failure);
         }
     }
 }

@@ -53,8 +53,8 @@ final class ProcessorOptions {
     }
 
     private static <T> T choice(
-            Map<String, String> given, String name, Map<String, T> values, String byDefault) {
-        var text = given.getOrDefault(name, byDefault);
+            Map<String, String> given, String name, Map<String, T> values, String defaultValue) {
+        var text = given.getOrDefault(name, defaultValue);
         var value = values.get(text);
         if (value == null) {
             var allowed = String.join(", ", new TreeSet<>(values.keySet()));

@@ -59,15 +59,15 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
             List<TypeElement> types,
             Map<String, String> options,
             Function<String, Optional<String>> locks) {
-        var reading = new Reading(elements, options, locks);
+        var packageReader = new PackageReader(elements, options, locks);
         types.stream()
                 .sorted(Comparator.comparing(type -> type.getQualifiedName().toString()))
-                .forEach(reading::read);
-        return reading.files();
+                .forEach(packageReader::read);
+        return packageReader.files();
     }
 
     /** The model of one interface, with its problems. */
-    private record Read(Service service, Contract contract, List<Problem> problems) {
+    private record InterfaceModel(Service service, Contract contract, List<Problem> problems) {
 
         String name() {
             return service.javaName().canonicalName();
@@ -75,17 +75,17 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
     }
 
     /** Reads the interfaces one by one, then generates their files together. */
-    private static final class Reading {
+    private static final class PackageReader {
 
         private static final String SHARED_LOCK = NumberLock.SHARED + LOCK_SUFFIX;
 
         private final Elements elements;
         private final Map<String, String> options;
         private final Function<String, Optional<String>> locks;
-        private final List<Read> all = new ArrayList<>();
+        private final List<InterfaceModel> all = new ArrayList<>();
         private final Map<String, List<String>> problems = new TreeMap<>();
 
-        Reading(
+        PackageReader(
                 Elements elements,
                 Map<String, String> options,
                 Function<String, Optional<String>> locks) {
@@ -98,8 +98,8 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
             try {
                 var lock = lock(type.getSimpleName() + LOCK_SUFFIX);
                 all.add(DoudouProcessor.isService(type) ? service(type, lock) : topics(type, lock));
-            } catch (IllegalArgumentException wrong) {
-                refuse(type.getQualifiedName().toString(), wrong);
+            } catch (IllegalArgumentException errors) {
+                refuse(type.getQualifiedName().toString(), errors);
             }
         }
 
@@ -110,48 +110,48 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
         private NumberLock lock(String name) {
             try {
                 return locks.apply(name).map(NumberLock::parse).orElse(NumberLock.EMPTY);
-            } catch (IllegalArgumentException wrong) {
-                throw new IllegalArgumentException(name + ": " + wrong.getMessage(), wrong);
+            } catch (IllegalArgumentException failure) {
+                throw new IllegalArgumentException(name + ": " + failure.getMessage(), failure);
             }
         }
 
-        private Read service(TypeElement type, NumberLock lock) {
+        private InterfaceModel service(TypeElement type, NumberLock lock) {
             var reader = new ServiceReader(elements, ProcessorOptions.read(options));
             var service = reader.read(type);
-            var wrong = new ArrayList<Problem>(reader.problems());
-            wrong.addAll(Checks.of(service));
-            return read(service, ShapesReader.read(service), lock, wrong);
+            var errors = new ArrayList<Problem>(reader.problems());
+            errors.addAll(Checks.of(service));
+            return read(service, ShapesReader.read(service), lock, errors);
         }
 
-        private Read topics(TypeElement type, NumberLock lock) {
+        private InterfaceModel topics(TypeElement type, NumberLock lock) {
             var reader = new TopicsReader(elements, ProcessorOptions.read(options));
             var topics = reader.read(type);
-            var wrong = new ArrayList<Problem>(reader.problems());
-            wrong.addAll(Checks.of(topics));
-            return read(topics.contract(), ShapesReader.read(topics), lock, wrong);
+            var errors = new ArrayList<Problem>(reader.problems());
+            errors.addAll(Checks.of(topics));
+            return read(topics.contract(), ShapesReader.read(topics), lock, errors);
         }
 
-        private static Read read(
-                Service service, Shapes shapes, NumberLock lock, List<Problem> wrong) {
+        private static InterfaceModel read(
+                Service service, Shapes shapes, NumberLock lock, List<Problem> errors) {
             var contract = new Contract(service.javaName().simpleName(), shapes, lock);
-            return new Read(service, contract, wrong);
+            return new InterfaceModel(service, contract, errors);
         }
 
         ProtoFiles files() {
             try {
-                var contracts = all.stream().map(Read::contract).toList();
+                var contracts = all.stream().map(InterfaceModel::contract).toList();
                 var numbers = PackageNumbers.of(contracts, lock(SHARED_LOCK));
                 for (var each : all) {
-                    var wrong = new ArrayList<>(each.problems());
-                    wrong.addAll(numbered(numbers, each).problems());
-                    if (!wrong.isEmpty()) {
-                        var sentences = wrong.stream().map(Problem::sentence).toList();
-                        problems.put(each.name(), sentences);
+                    var errors = new ArrayList<>(each.problems());
+                    errors.addAll(numbered(numbers, each).problems());
+                    if (!errors.isEmpty()) {
+                        var messages = errors.stream().map(Problem::message).toList();
+                        problems.put(each.name(), messages);
                     }
                 }
                 return new ProtoFiles(texts(numbers), problems);
-            } catch (IllegalArgumentException wrongLock) {
-                all.forEach(each -> refuse(each.name(), wrongLock));
+            } catch (IllegalArgumentException invalidFile) {
+                all.forEach(each -> refuse(each.name(), invalidFile));
                 return new ProtoFiles(Map.of(), problems);
             }
         }
@@ -163,23 +163,23 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
             }
             var packageName = all.getFirst().service().javaName().packageName();
             var shapes = numbers.contracts().values().stream().map(Numbered::shapes).toList();
-            var around = new PackageFiles(packageName, shapes, numbers.names());
+            var packageFiles = new PackageFiles(packageName, shapes, numbers.names());
             for (var each : all) {
                 var numbered = numbered(numbers, each);
                 var name = each.contract().name();
                 texts.put(
                         name + SUFFIX,
-                        ProtoWriter.write(each.service(), numbered.shapes(), around));
+                        ProtoWriter.write(each.service(), numbered.shapes(), packageFiles));
                 texts.put(name + LOCK_SUFFIX, numbered.lock().text());
             }
             if (!numbers.names().isEmpty() || locks.apply(SHARED_LOCK).isPresent()) {
-                texts.put(NumberLock.SHARED + SUFFIX, ProtoWriter.writeShared(around));
+                texts.put(NumberLock.SHARED + SUFFIX, ProtoWriter.writeShared(packageFiles));
                 texts.put(SHARED_LOCK, numbers.shared().text());
             }
             return texts;
         }
 
-        private static Numbered numbered(Numbers numbers, Read each) {
+        private static Numbered numbered(Numbers numbers, InterfaceModel each) {
             return Optional.ofNullable(numbers.contracts().get(each.contract().name()))
                     .orElseThrow();
         }

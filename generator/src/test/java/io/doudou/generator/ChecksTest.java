@@ -24,7 +24,7 @@ import java.util.Map;
 /** Custom constraints are validated, and their messages are in the caller's language. */
 class ChecksTest {
 
-    private static final String RIGHT =
+    private static final String VALID =
             "{\"books\":[\"1234567890\"],\"remark\":\"a\",\"reader\":\"Ada\",\"from\":1,\"to\":2}";
 
     @TempDir static Path output;
@@ -48,37 +48,37 @@ class ChecksTest {
     private static int post(String json, String language) throws Exception {
         var body = new Body.Bytes(json.getBytes(StandardCharsets.UTF_8));
         var headers = FieldList.of("Accept-Language", language);
-        return ask(0, new Request("POST", "", "", Map.of(), headers, body, "", "http"));
+        return send(0, new Request("POST", "", "", Map.of(), headers, body, "", "http"));
     }
 
-    private static int ask(int route, Request request) throws Exception {
+    private static int send(int route, Request request) throws Exception {
         return routes.list().get(route).handler().handle(request).status();
     }
 
     @Test
     void validatorsDecideOnValuesAndOnWholeRecords() throws Exception {
-        assertThat(post(RIGHT, "en")).isEqualTo(200);
-        assertThatThrownBy(() -> post(RIGHT.replace("1234567890", "12"), "en"))
+        assertThat(post(VALID, "en")).isEqualTo(200);
+        assertThatThrownBy(() -> post(VALID.replace("1234567890", "12"), "en"))
                 .isInstanceOf(Fault.class)
                 .hasMessageContaining("loan.books[0] must have 10 digits");
-        assertThatThrownBy(() -> post(RIGHT.replace("\"to\":2", "\"to\":0"), "en"))
+        assertThatThrownBy(() -> post(VALID.replace("\"to\":2", "\"to\":0"), "en"))
                 .hasMessageContaining("loan must end after it begins");
     }
 
     @Test
     void constraintsThatConsistOfOthersAreChecked() {
-        assertThatThrownBy(() -> post(RIGHT.replace("Ada", " "), "en"))
+        assertThatThrownBy(() -> post(VALID.replace("Ada", " "), "en"))
                 .hasMessageContaining("loan.reader must not be blank");
     }
 
     @Test
-    void aMethodThatGivesNullIsNoticed() {
-        assertThatThrownBy(() -> post(RIGHT.replace("\"1234567890\"", ""), "en"))
+    void aConstrainedMethodThatReturnsNullIsRejected() {
+        assertThatThrownBy(() -> post(VALID.replace("\"1234567890\"", ""), "en"))
                 .hasMessageContaining("loan librarian must not be null");
     }
 
     @Test
-    void parametersHaveThemToo() throws Exception {
+    void parametersHaveCustomConstraintsToo() throws Exception {
         var variables = Map.of("isbn", "1");
         var request =
                 new Request(
@@ -90,14 +90,14 @@ class ChecksTest {
                         Response.NO_BODY,
                         "",
                         "http");
-        assertThatThrownBy(() -> ask(1, request))
+        assertThatThrownBy(() -> send(1, request))
                 .hasMessageContaining("isbn must have 13 digits")
                 .hasMessageContaining("copies must be 9 or less");
     }
 
     @Test
     void messagesHaveTheLanguageOfTheCaller() {
-        var wrong = RIGHT.replace("\"remark\":\"a\"", "\"remark\":\"too long\"");
+        var wrong = VALID.replace("\"remark\":\"a\"", "\"remark\":\"too long\"");
         assertThatThrownBy(() -> post(wrong, "de-AT, en;q=0.5"))
                 .hasMessageContaining("loan.remark darf höchstens 5 Zeichen haben");
         assertThatThrownBy(() -> post(wrong, "fr"))
@@ -145,7 +145,7 @@ class ChecksTest {
     }
 
     @Test
-    void aTolerantServiceTakesARecordWithoutItsObject(@TempDir Path folder) throws Exception {
+    void aTolerantServiceAcceptsAMissingObjectComponent(@TempDir Path folder) throws Exception {
         var members = "record Note(Object content) {} String postNote(Note note);";
         var small = small(folder, members, "-Adoudou.json=tolerant");
         var body = new Body.Bytes("{}".getBytes(StandardCharsets.UTF_8));
@@ -154,7 +154,7 @@ class ChecksTest {
     }
 
     @Test
-    void aListThatMayBeAbsentHasNoSizeThen(@TempDir Path folder) throws Exception {
+    void sizeIsNotCheckedForAnAbsentOptionalList(@TempDir Path folder) throws Exception {
         var members =
                 """
                 record Filter(@Nullable String name, @Size(min = 1) List<String> kinds) {}

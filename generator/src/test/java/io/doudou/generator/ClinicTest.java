@@ -35,10 +35,10 @@ class ClinicTest {
         clinic.close();
     }
 
-    private HttpResponse<String> ask(String method, String path, String body) throws Exception {
+    private HttpResponse<String> send(String method, String path, String body) throws Exception {
         return body.isEmpty()
-                ? clinic.ask(method, API + path, "")
-                : clinic.ask(method, API + path, body, "Content-Type", "application/json");
+                ? clinic.send(method, API + path, "")
+                : clinic.send(method, API + path, body, "Content-Type", "application/json");
     }
 
     private static void check(HttpResponse<String> response, int status, String... parts) {
@@ -53,50 +53,50 @@ class ClinicTest {
         assertThat(Summary.of(output.resolve("clinic/ClinicService.openapi.json")))
                 .isEqualTo(Files.readString(Path.of("src/test/resources/clinic/contract.txt")));
 
-        var owner = ask("POST", "/owners", GEORGE);
+        var owner = send("POST", "/owners", GEORGE);
         check(owner, 201, "\"id\":1", "\"telephone\":\"608555\"", "\"pets\":[]");
         assertThat(owner.headers().firstValue("Location")).contains(API + "/owners/1");
         // A string in place of a number, and null for an optional date.
         var pet = "{\"name\":\"Leo\",\"birthDate\":null,\"type\":{\"id\":\"1\",\"name\":\"cat\"}}";
-        check(ask("POST", "/owners/1/pets", pet), 201, "\"id\":2", "\"birthDate\":null");
-        check(ask("GET", "/owners/1", ""), 200, "\"name\":\"Leo\"");
-        check(ask("GET", "/owners?lastName=Fra", ""), 200, "George");
-        check(ask("GET", "/owners?lastName=X", ""), 200, "[]");
-        check(ask("PUT", "/owners/1", GEORGE.replace("George", "Ada")), 204);
-        check(ask("GET", "/owners/1/pets/2", ""), 200, "Leo");
-        check(ask("PUT", "/owners/1/pets/2", pet.replace("Leo", "Max")), 204);
-        check(ask("GET", "/pets", ""), 200, "Max");
+        check(send("POST", "/owners/1/pets", pet), 201, "\"id\":2", "\"birthDate\":null");
+        check(send("GET", "/owners/1", ""), 200, "\"name\":\"Leo\"");
+        check(send("GET", "/owners?lastName=Fra", ""), 200, "George");
+        check(send("GET", "/owners?lastName=X", ""), 200, "[]");
+        check(send("PUT", "/owners/1", GEORGE.replace("George", "Ada")), 204);
+        check(send("GET", "/owners/1/pets/2", ""), 200, "Leo");
+        check(send("PUT", "/owners/1/pets/2", pet.replace("Leo", "Max")), 204);
+        check(send("GET", "/pets", ""), 200, "Max");
         var visit = "{\"date\":\"\",\"description\":\"teeth\"}";
-        check(ask("POST", "/owners/1/pets/2/visits", visit), 201, "\"petId\":2", "\"date\":null");
-        check(ask("GET", "/visits", ""), 200, "teeth");
-        check(ask("PUT", "/visits/3", visit.replace("teeth", "ears")), 204);
-        check(ask("GET", "/visits/3", ""), 200, "ears");
-        check(ask("DELETE", "/visits/3", ""), 204);
-        check(ask("POST", "/pettypes", "{\"name\":\"cat\"}"), 201, "\"id\":4");
-        check(ask("PUT", "/pettypes/4", "{\"name\":\"dog\",\"more\":1}"), 204);
-        check(ask("GET", "/pettypes/4", ""), 200, "dog");
-        check(ask("GET", "/pettypes", ""), 200, "dog");
-        check(ask("DELETE", "/pettypes/4", ""), 204);
+        check(send("POST", "/owners/1/pets/2/visits", visit), 201, "\"petId\":2", "\"date\":null");
+        check(send("GET", "/visits", ""), 200, "teeth");
+        check(send("PUT", "/visits/3", visit.replace("teeth", "ears")), 204);
+        check(send("GET", "/visits/3", ""), 200, "ears");
+        check(send("DELETE", "/visits/3", ""), 204);
+        check(send("POST", "/pettypes", "{\"name\":\"cat\"}"), 201, "\"id\":4");
+        check(send("PUT", "/pettypes/4", "{\"name\":\"dog\",\"more\":1}"), 204);
+        check(send("GET", "/pettypes/4", ""), 200, "dog");
+        check(send("GET", "/pettypes", ""), 200, "dog");
+        check(send("DELETE", "/pettypes/4", ""), 204);
         var vet = "{\"firstName\":\"James\",\"lastName\":\"Carter\"}";
-        check(ask("POST", "/vets", vet), 201, "\"id\":5");
-        check(ask("PUT", "/vets/5", vet), 204);
-        check(ask("GET", "/vets/5", ""), 200, "Carter");
-        check(ask("GET", "/vets", ""), 200, "Carter");
-        check(ask("DELETE", "/vets/5", ""), 204);
-        check(ask("GET", "/specialties", ""), 200, "surgery");
-        check(ask("DELETE", "/owners/1", ""), 204);
+        check(send("POST", "/vets", vet), 201, "\"id\":5");
+        check(send("PUT", "/vets/5", vet), 204);
+        check(send("GET", "/vets/5", ""), 200, "Carter");
+        check(send("GET", "/vets", ""), 200, "Carter");
+        check(send("DELETE", "/vets/5", ""), 204);
+        check(send("GET", "/specialties", ""), 200, "surgery");
+        check(send("DELETE", "/owners/1", ""), 204);
         failuresAreThoseOfTheContract();
     }
 
     private void failuresAreThoseOfTheContract() throws Exception {
         check(
-                ask("GET", "/owners/1", ""),
+                send("GET", "/owners/1", ""),
                 404,
                 "{\"status\":404,\"error\":\"owner.unknown\"",
                 "\"path\":\"/petclinic/api/owners/1\"}");
-        check(ask("POST", "/owners", "{\"firstName\":\"\"}"), 400, "\"status\":400", "lastName");
-        check(ask("GET", "/owners/x", ""), 400, "\"status\":400");
-        check(ask("GET", "/nothing", ""), 404, "\"error\":\"route.unknown\"");
-        check(ask("PATCH", "/owners", GEORGE), 405, "\"status\":405");
+        check(send("POST", "/owners", "{\"firstName\":\"\"}"), 400, "\"status\":400", "lastName");
+        check(send("GET", "/owners/x", ""), 400, "\"status\":400");
+        check(send("GET", "/nothing", ""), 404, "\"error\":\"route.unknown\"");
+        check(send("PATCH", "/owners", GEORGE), 405, "\"status\":405");
     }
 }

@@ -33,7 +33,7 @@ class ForeignNamesTest {
 
     @Test
     void aPostTakesItsQueryByAnyName() throws Exception {
-        var renamed = store.ask("POST", "/items/7?new-name=pen&level=sold%20out", "");
+        var renamed = store.send("POST", "/items/7?new-name=pen&level=sold%20out", "");
         assertThat(renamed.body())
                 .isEqualTo(
                         "{\"id\":7,\"name\":\"pen\",\"level\":\"sold out\",\"extra\":[1,\"a\"]}");
@@ -43,29 +43,30 @@ class ForeignNamesTest {
 
     @Test
     void anUnknownConstantIsRefusedWithTheNamesOnTheWire() throws Exception {
-        assertThat(store.ask("GET", "/items?level=IN_STOCK", "").body())
+        assertThat(store.send("GET", "/items?level=IN_STOCK", "").body())
                 .contains("must be one of in-stock, sold out");
     }
 
     @Test
     void aFieldOfAFormHasAnyName() throws Exception {
         var form = "application/x-www-form-urlencoded";
-        var sent = store.ask("POST", "/orders", "item-id=7&express=true", "Content-Type", form);
+        var sent = store.send("POST", "/orders", "item-id=7&express=true", "Content-Type", form);
         assertThat(sent.body()).isEqualTo("\"7 at once\"");
         assertThat(store.call(SERVICE, "order", 7L, true)).isEqualTo("7 at once");
     }
 
     @Test
-    void theFieldThatTellsRecordsApartHasAnyName() throws Exception {
+    void aDiscriminatorMayHaveAnyName() throws Exception {
         var company = "{\"kind\":\"company\",\"vat-number\":\"ATU1\"}";
-        assertThat(store.ask("POST", "/owners", company, "Content-Type", JSON).body())
+        assertThat(store.send("POST", "/owners", company, "Content-Type", JSON).body())
                 .isEqualTo(company);
     }
 
     @Test
     void anyJsonComesBackAsItWas() throws Exception {
         var json = "{\"a\":[1,2.50,true,null,{\"b\":\"c\"}],\"big\":12345678901234567890123}";
-        assertThat(store.ask("POST", "/labels", json, "Content-Type", JSON).body()).isEqualTo(json);
+        assertThat(store.send("POST", "/labels", json, "Content-Type", JSON).body())
+                .isEqualTo(json);
         var labels = Map.of("a", Arrays.asList(1L, null, Map.of("b", true)));
         assertThat(store.call(SERVICE, "labels", labels)).isEqualTo(labels);
     }
@@ -79,7 +80,7 @@ class ForeignNamesTest {
     }
 
     @Test
-    void valuesWithoutAFormInJsonAreNamed() throws Exception {
+    void anUnserializableValueIsNamedInTheError() throws Exception {
         var labels = Map.of("a", new Object());
         assertThatThrownBy(() -> store.call(SERVICE, "labels", labels))
                 .hasMessageContaining("java.lang.Object has no form in JSON");

@@ -40,16 +40,16 @@ class GalleryTest {
 
     @Test
     void aPictureIsSentAndTakenAsItIs() throws Exception {
-        var put = gallery.ask("PUT", "/v2/pictures/1", "png", "Content-Type", "image/webp");
+        var put = gallery.send("PUT", "/v2/pictures/1", "png", "Content-Type", "image/webp");
         assertThat(put.statusCode()).isEqualTo(204);
-        var got = gallery.ask("GET", "/v2/pictures/1", "");
+        var got = gallery.send("GET", "/v2/pictures/1", "");
         assertThat(got.body()).isEqualTo("png");
         assertThat(got.headers().firstValue("Content-Type")).contains("image/png");
         assertThat(got.headers().firstValue("Cache-Control")).contains("max-age=60");
-        var known = gallery.ask("GET", "/v2/pictures/1", "", "If-None-Match", "\"v3\"");
+        var known = gallery.send("GET", "/v2/pictures/1", "", "If-None-Match", "\"v3\"");
         assertThat(known.statusCode()).isEqualTo(304);
         assertThat(got.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
-        var wrong = gallery.ask("PUT", "/v2/pictures/1", "{}", "Content-Type", "application/json");
+        var wrong = gallery.send("PUT", "/v2/pictures/1", "{}", "Content-Type", "application/json");
         assertThat(wrong.statusCode()).isEqualTo(415);
     }
 
@@ -57,7 +57,7 @@ class GalleryTest {
     @Test
     void aCompressedFilmIsRefused() throws Exception {
         var film =
-                gallery.ask(
+                gallery.send(
                         "PUT",
                         "/v2/films/1",
                         "film",
@@ -71,14 +71,14 @@ class GalleryTest {
 
     /** Raw bodies that are kept in memory have the same size limit as JSON. */
     @Test
-    void onlyStreamsAreLongerThanOtherBodies() throws Exception {
+    void onlyStreamedBodiesMayExceedTheSizeLimit() throws Exception {
         var service = gallery.compiled.type("gallery.Gallery").getConstructor().newInstance();
-        var taken =
+        var consumed =
                 gallery.compiled.routes(SERVICE, service).list().stream()
                         .filter(route -> route.method().equals("PUT"))
                         .map(route -> route.name() + " " + route.consumes().orElseThrow())
                         .toList();
-        assertThat(taken).contains("Picture WHOLE", "Film ANY", "Notes WHOLE");
+        assertThat(consumed).contains("Picture WHOLE", "Film ANY", "Notes WHOLE");
     }
 
     @Test
@@ -88,9 +88,9 @@ class GalleryTest {
         var reply = (Reply<?>) gallery.call(SERVICE, "picture", 2L);
         assertThat(reply.value()).isEqualTo(picture);
         assertThat(reply.header("ETag")).contains("\"v4\"");
-        gallery.callInside("gallerysvc", SERVICE, "putNotes", 3L, "# Größe");
+        gallery.callInProcess("gallerysvc", SERVICE, "putNotes", 3L, "# Größe");
         assertThat(gallery.call(SERVICE, "notes", 3L)).isEqualTo("# Größe");
-        var film = (InputStream) gallery.callInside("gallerysvc", SERVICE, "film", 300_000L);
+        var film = (InputStream) gallery.callInProcess("gallerysvc", SERVICE, "film", 300_000L);
         assertThat(film.readAllBytes()).hasSize(300_000);
     }
 
@@ -137,12 +137,12 @@ class GalleryTest {
     void allErrorsUseTheCustomFormat() throws Exception {
         for (var failed :
                 List.of(
-                        gallery.ask("GET", "/v2/pictures/9", ""),
-                        gallery.ask("GET", "/v2/frames?size=x", ""),
-                        gallery.ask("GET", "/nowhere", ""),
-                        gallery.ask("PATCH", "/v2/frames", ""),
-                        gallery.ask("PUT", "/v2/frame", "a", "Content-Type", "text/plain"),
-                        gallery.ask("GET", "/v2/frames", "", "Accept", "image/png"))) {
+                        gallery.send("GET", "/v2/pictures/9", ""),
+                        gallery.send("GET", "/v2/frames?size=x", ""),
+                        gallery.send("GET", "/nowhere", ""),
+                        gallery.send("PATCH", "/v2/frames", ""),
+                        gallery.send("PUT", "/v2/frame", "a", "Content-Type", "text/plain"),
+                        gallery.send("GET", "/v2/frames", "", "Accept", "image/png"))) {
             assertThat(failed.headers().firstValue("Content-Type")).contains("application/json");
             assertThat(failed.body()).contains("\"error\":", "\"message\":", "\"path\":\"/");
         }
@@ -154,7 +154,7 @@ class GalleryTest {
                 .isInstanceOfSatisfying(
                         Fault.class,
                         fault -> assertThat(fault.code()).isEqualTo("picture.unknown"));
-        assertThatThrownBy(() -> gallery.callInside("gallerysvc", SERVICE, "picture", 9L))
+        assertThatThrownBy(() -> gallery.callInProcess("gallerysvc", SERVICE, "picture", 9L))
                 .isInstanceOfSatisfying(
                         Fault.class,
                         fault -> assertThat(fault.code()).isEqualTo("picture.unknown"));
@@ -162,19 +162,19 @@ class GalleryTest {
 
     @Test
     void missingValuesGetTheirDefaults() throws Exception {
-        assertThat(gallery.ask("GET", "/v2/frames", "").body())
+        assertThat(gallery.send("GET", "/v2/frames", "").body())
                 .isEqualTo("[{\"name\":\"Area[from=1, to=9]\",\"width\":20,\"wood\":\"OAK\"}]");
-        assertThat(gallery.ask("GET", "/v2/frames?size=3&wood=ASH&to=4", "").body())
+        assertThat(gallery.send("GET", "/v2/frames?size=3&wood=ASH&to=4", "").body())
                 .isEqualTo("[{\"name\":\"Area[from=1, to=4]\",\"width\":3,\"wood\":\"ASH\"}]");
         var put =
-                gallery.ask(
+                gallery.send(
                         "PUT", "/v2/frame", "{\"name\":\"a\"}", "Content-Type", "application/json");
         assertThat(put.body()).isEqualTo("{\"name\":\"a\",\"width\":10,\"wood\":\"OAK\"}");
     }
 
     @Test
     void aDeprecatedMethodAnnouncesItsSunset() throws Exception {
-        var response = gallery.ask("GET", "/v2/names", "");
+        var response = gallery.send("GET", "/v2/names", "");
         assertThat(response.headers().firstValue("Deprecation")).contains("@1767225600");
         assertThat(response.headers().firstValue("Sunset"))
                 .contains("Wed, 30 Jun 2027 00:00:00 GMT");

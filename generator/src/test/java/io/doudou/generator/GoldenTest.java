@@ -44,7 +44,7 @@ class GoldenTest {
     /** Compares only file names: this compiler reports implicit constructors as explicit ones. */
     @ParameterizedTest
     @MethodSource("cases")
-    void theEclipseCompilerTakesItToo(Path name) throws IOException {
+    void theEclipseCompilerGeneratesTheSameFiles(Path name) throws IOException {
         var compilation = compile(Compilation.Compiler.ECLIPSE, name);
         assertThat(compilation.problems()).isEmpty();
         assertThat(compilation.generated())

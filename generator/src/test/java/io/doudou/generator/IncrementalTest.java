@@ -56,7 +56,7 @@ class IncrementalTest {
             public record Person(String name) {}
             """;
 
-    private static final Set<String> OF_USER =
+    private static final Set<String> USER_FILES =
             Set.of(
                     "UserServiceRoutes.java",
                     "UserServiceClient.java",
@@ -92,7 +92,8 @@ class IncrementalTest {
         assertThat(written).hasSize(14);
         written.forEach(
                 (file, origins) -> {
-                    var owner = OF_USER.contains(file) ? "UserService.java" : "OrderService.java";
+                    var owner =
+                            USER_FILES.contains(file) ? "UserService.java" : "OrderService.java";
                     assertThat(origins).as(file).containsExactly(owner);
                 });
     }
@@ -107,7 +108,7 @@ class IncrementalTest {
         var written = compile("UserService.java");
         var after = contents();
 
-        assertThat(written.keySet()).isEqualTo(OF_USER);
+        assertThat(written.keySet()).isEqualTo(USER_FILES);
         assertThat(after.keySet()).isEqualTo(before.keySet());
         assertThat(after.get("UserServiceRoutes.java")).contains("deleteUser");
         assertThat(after.get("UserService.openapi.json")).contains("deleteUser");
@@ -174,7 +175,8 @@ class IncrementalTest {
                 Location location, String className, Kind kind, FileObject... origins)
                 throws IOException {
             if (kind == Kind.SOURCE) {
-                note(className.substring(className.lastIndexOf('.') + 1) + ".java", origins);
+                recordOrigins(
+                        className.substring(className.lastIndexOf('.') + 1) + ".java", origins);
             }
             return standard.getJavaFileForOutputForOriginatingFiles(
                     location, className, kind, origins);
@@ -184,12 +186,12 @@ class IncrementalTest {
         public FileObject getFileForOutputForOriginatingFiles(
                 Location location, String packageName, String name, FileObject... origins)
                 throws IOException {
-            note(name, origins);
+            recordOrigins(name, origins);
             return standard.getFileForOutputForOriginatingFiles(
                     location, packageName, name, origins);
         }
 
-        private void note(String file, FileObject... origins) {
+        private void recordOrigins(String file, FileObject... origins) {
             if (file.endsWith(ProtoFiles.LOCK_SUFFIX)) {
                 return; // only read, never written
             }

@@ -82,9 +82,9 @@ class PackageProtoTest {
         var protos = new TreeMap<String, String>();
         files.texts().forEach((name, text) -> protos.put("shop/" + name, text));
         protos.keySet().removeIf(name -> !name.endsWith(ProtoFiles.SUFFIX));
-        var understood = ProtoSources.descriptors(protos, folder);
+        var descriptors = ProtoSources.descriptors(protos, folder);
         var messages = new TreeMap<String, List<String>>();
-        for (var file : understood.getFileList()) {
+        for (var file : descriptors.getFileList()) {
             messages.put(
                     file.getName(),
                     file.getMessageTypeList().stream().map(DescriptorProto::getName).toList());
@@ -175,7 +175,7 @@ class PackageProtoTest {
     }
 
     @Test
-    void aSharedFieldThatGoesIsReservedAndComesBackUnderItsNumber() throws IOException {
+    void aRemovedSharedFieldIsReservedAndRestoredWithItsNumber() throws IOException {
         var locks = locks(files(Map.of()));
         source("Person", "public record Person(int id, int age, Role role) {}");
         var without = files(locks);
@@ -213,7 +213,7 @@ class PackageProtoTest {
     }
 
     @Test
-    void aSharedNumberThatTwoBranchesGaveAwayIsRefusedWithItsLine() throws IOException {
+    void aDuplicateSharedNumberIsRejectedWithItsLine() throws IOException {
         var locks = locks(files(Map.of()));
         locks.computeIfPresent(MESSAGES, (_, lock) -> lock + "Person.age = 3 int32\n");
         assertThat(files(locks).problems().get("shop.Users"))

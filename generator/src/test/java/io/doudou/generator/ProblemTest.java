@@ -46,11 +46,11 @@ class ProblemTest {
     void theEclipseCompilerReportsTheSame(Path name) throws IOException {
         var compilation = compile(Compilation.Compiler.ECLIPSE, name);
         assertThat(compilation.errors()).allMatch(line -> line.matches("\\w+.java:[1-9].*"));
-        assertThat(sentences(compilation.errors())).isEqualTo(sentences(expected(name)));
+        assertThat(messages(compilation.errors())).isEqualTo(messages(expected(name)));
         assertThat(compilation.generated()).isEmpty();
     }
 
-    private static String sentences(List<String> lines) {
+    private static String messages(List<String> lines) {
         return lines.stream()
                 .map(line -> line.replaceFirst("\\S+ (\\w+\\.\\w+: )?", ""))
                 .sorted()
@@ -68,8 +68,8 @@ class ProblemTest {
             for (int i = 0; i < lines.size(); i++) {
                 int mark = lines.get(i).indexOf(MARK);
                 if (mark >= 0) {
-                    var sentence = lines.get(i).substring(mark + MARK.length());
-                    expected.add("%s:%d %s".formatted(file.getFileName(), i + 1, sentence));
+                    var message = lines.get(i).substring(mark + MARK.length());
+                    expected.add("%s:%d %s".formatted(file.getFileName(), i + 1, message));
                 }
             }
         }

@@ -18,7 +18,7 @@ class ProtoFileTest {
 
     @TempDir private Path folder;
 
-    private ProtoSources.One file(String members, String lock) throws IOException {
+    private ProtoSources.SingleProto file(String members, String lock) throws IOException {
         var source = folder.resolve("Desk.java");
         Files.writeString(
                 source,
@@ -108,7 +108,7 @@ class ProtoFileTest {
                                 + " own, or delete its line in the lock file if no client uses it");
         var without = file("record User(String name) {}", before).lock();
         assertThat(file("record User(String name, java.util.List<String> id) {}", without))
-                .extracting(ProtoSources.One::problems)
+                .extracting(ProtoSources.SingleProto::problems)
                 .asString()
                 .contains("User.id was once int32 with number 1", "cannot become repeated string");
     }
@@ -134,7 +134,7 @@ class ProtoFileTest {
     }
 
     @Test
-    void aLockThatWasMergedWronglySaysTheLine() throws IOException {
+    void aBadlyMergedFileIsRejectedWithItsLineNumber() throws IOException {
         var record = "record User(int id) {}";
         assertThat(file(record, "User.id = 1 int32\nUser.name = 1 string\n").problems())
                 .singleElement()

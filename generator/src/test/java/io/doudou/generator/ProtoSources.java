@@ -31,10 +31,10 @@ final class ProtoSources {
     }
 
     /** One interface that is alone in its package. */
-    record One(String proto, String lock, List<String> problems) {}
+    record SingleProto(String proto, String lock, List<String> problems) {}
 
     /** The {@code .proto} file of a service, using its field-number file if there is one. */
-    static One file(String service) throws IOException {
+    static SingleProto file(String service) throws IOException {
         var lock = lock(service);
         return of(
                 Compilation.files(folder(service), ".java"),
@@ -47,12 +47,13 @@ final class ProtoSources {
         return folder(service).resolve(name);
     }
 
-    static One of(List<Path> sources, String service, Optional<String> lock) throws IOException {
+    static SingleProto of(List<Path> sources, String service, Optional<String> lock)
+            throws IOException {
         var name = service.substring(service.lastIndexOf('.') + 1);
         var locks = new HashMap<String, String>();
         lock.ifPresent(text -> locks.put(name + ProtoFiles.LOCK_SUFFIX, text));
         var files = of(sources, List.of(service), locks);
-        return new One(
+        return new SingleProto(
                 files.texts().getOrDefault(name + ProtoFiles.SUFFIX, ""),
                 files.texts().getOrDefault(name + ProtoFiles.LOCK_SUFFIX, ""),
                 files.problems().getOrDefault(service, List.of()));
@@ -90,8 +91,8 @@ final class ProtoSources {
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(said).as(files.toString()).isEmpty();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(output).as(files.toString()).isEmpty();
         assertThat(process.waitFor()).isZero();
         return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("set.bin")));
     }

@@ -33,9 +33,9 @@ class RepliesTest {
         books.close();
     }
 
-    private static HttpResponse<String> ask(String method, String target, String... headers)
+    private static HttpResponse<String> send(String method, String target, String... headers)
             throws IOException, InterruptedException {
-        return books.ask(method, target, "", headers);
+        return books.send(method, target, "", headers);
     }
 
     /** Calls a method of the generated client over the network, and returns its result as text. */
@@ -43,24 +43,24 @@ class RepliesTest {
         return String.valueOf(books.call(SERVICE, method, argument));
     }
 
-    private static String callInside(String method, Object argument) throws Exception {
-        return String.valueOf(books.callInside("booksvc", SERVICE, method, argument));
+    private static String callInProcess(String method, Object argument) throws Exception {
+        return String.valueOf(books.callInProcess("booksvc", SERVICE, method, argument));
     }
 
     @Test
     void createdHasStatus201AndALocation() throws Exception {
-        var response = ask("POST", "/book?title=Emma");
+        var response = send("POST", "/book?title=Emma");
         assertThat(response.statusCode()).isEqualTo(201);
         assertThat(response.headers().firstValue("Location")).contains("/api/books/7");
         assertThat(response.body()).isEqualTo("{\"id\":7,\"title\":\"Emma\"}");
-        var made = "Created[location=/api/books/7, value=Book[id=7, title=Emma]]";
-        assertThat(call("postBook", "Emma")).isEqualTo(made);
-        assertThat(callInside("postBook", "Emma")).isEqualTo(made);
+        var expected = "Created[location=/api/books/7, value=Book[id=7, title=Emma]]";
+        assertThat(call("postBook", "Emma")).isEqualTo(expected);
+        assertThat(callInProcess("postBook", "Emma")).isEqualTo(expected);
     }
 
     @Test
     void createdMayHaveNoBody() throws Exception {
-        var response = ask("POST", "/shelf?name=a");
+        var response = send("POST", "/shelf?name=a");
         assertThat(response.statusCode()).isEqualTo(201);
         assertThat(response.headers().firstValue("Location")).contains("https://shelves.example/a");
         assertThat(response.body()).isEmpty();
@@ -69,12 +69,12 @@ class RepliesTest {
     }
 
     @Test
-    void aVersionThatTheCallerHasIsNotSentAgain() throws Exception {
-        var response = ask("GET", "/books/3");
+    void aMatchingEtagGives304() throws Exception {
+        var response = send("GET", "/books/3");
         assertThat(response.headers().firstValue("ETag")).contains("\"v3\"");
         assertThat(response.headers().firstValue("Cache-Control")).contains("max-age=60");
-        assertThat(ask("GET", "/books/3", "If-None-Match", "\"v2\"").statusCode()).isEqualTo(200);
-        var known = ask("GET", "/books/3", "If-None-Match", "\"v2\", W/\"v3\"");
+        assertThat(send("GET", "/books/3", "If-None-Match", "\"v2\"").statusCode()).isEqualTo(200);
+        var known = send("GET", "/books/3", "If-None-Match", "\"v2\", W/\"v3\"");
         assertThat(known.statusCode()).isEqualTo(304);
         assertThat(known.headers().firstValue("ETag")).contains("\"v3\"");
         assertThat(call("book", 3L))
@@ -85,7 +85,7 @@ class RepliesTest {
 
     @Test
     void severalCookiesAreSet() throws Exception {
-        var response = ask("POST", "/login?user=a%20b");
+        var response = send("POST", "/login?user=a%20b");
         assertThat(response.statusCode()).isEqualTo(204);
         assertThat(response.headers().allValues("Set-Cookie"))
                 .containsExactly(
@@ -96,25 +96,25 @@ class RepliesTest {
 
     @Test
     void aStatusMayBeDeclaredOnTheMethod() throws Exception {
-        assertThat(ask("POST", "/cleaning").statusCode()).isEqualTo(202);
+        assertThat(send("POST", "/cleaning").statusCode()).isEqualTo(202);
         assertThat(call("postImport", List.of())).isEqualTo("Ticket[number=0]");
     }
 
     @Test
     void anOptionalThatIsEmptyMayBeA204() throws Exception {
-        assertThat(ask("GET", "/favourite?user=bob").statusCode()).isEqualTo(204);
-        assertThat(ask("GET", "/favourite?user=ada").body()).contains("Emma");
+        assertThat(send("GET", "/favourite?user=bob").statusCode()).isEqualTo(204);
+        assertThat(send("GET", "/favourite?user=ada").body()).contains("Emma");
         assertThat(call("getFavourite", "bob")).isEqualTo("Optional.empty");
         assertThat(call("getFavourite", "ada")).contains("Emma");
-        assertThat(callInside("getFavourite", "bob")).isEqualTo("Optional.empty");
-        assertThat(callInside("getFavourite", "ada")).contains("Emma");
+        assertThat(callInProcess("getFavourite", "bob")).isEqualTo("Optional.empty");
+        assertThat(callInProcess("getFavourite", "ada")).contains("Emma");
     }
 
     /** OpenAPI ignores this header among the parameters. */
     @Test
     void aLoginIsASecuritySchemeOfTheDocument() throws Exception {
-        assertThat(ask("GET", "/owner").statusCode()).isEqualTo(401);
-        assertThat(ask("GET", "/owner", "Authorization", "Bearer x").body()).contains("Bearer x");
+        assertThat(send("GET", "/owner").statusCode()).isEqualTo(401);
+        assertThat(send("GET", "/owner", "Authorization", "Bearer x").body()).contains("Bearer x");
         assertThat(call("getOwner", "Bearer y")).isEqualTo("Bearer y");
         assertThat(Files.readString(output.resolve("replies/BookService.openapi.json")))
                 .contains("\"securitySchemes\"", "\"security\"");

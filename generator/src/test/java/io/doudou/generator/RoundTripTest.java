@@ -66,11 +66,12 @@ class RoundTripTest {
             for (int i = 0; i < VALUES; i++) {
                 var value = sample(field);
                 var json = JsonWriter.write(codec(field), value);
-                var packed = thereAndBack(Encodings.messagePack(), shape, json);
-                checkEqual(field, json, packed, value, "nothing");
-                var numbered = thereAndBack(Encodings.protobuf(), shape, json);
-                checkEqual(field, json, numbered, value, "(.*\\.)?(colors|strings)");
-                assertThat(thereAndBack(Encodings.protobuf(), shape, numbered)).isEqualTo(numbered);
+                var viaMessagePack = roundTrip(Encodings.messagePack(), shape, json);
+                checkEqual(field, json, viaMessagePack, value, "nothing");
+                var viaProtobuf = roundTrip(Encodings.protobuf(), shape, json);
+                checkEqual(field, json, viaProtobuf, value, "(.*\\.)?(colors|strings)");
+                assertThat(roundTrip(Encodings.protobuf(), shape, viaProtobuf))
+                        .isEqualTo(viaProtobuf);
             }
         }
     }
@@ -119,7 +120,7 @@ class RoundTripTest {
         assertThat(uses).as(name).hasValue(2);
     }
 
-    private static byte[] thereAndBack(Codec codec, MessageShape shape, byte[] json) {
+    private static byte[] roundTrip(Codec codec, MessageShape shape, byte[] json) {
         return codec.toJson(shape, codec.fromJson(shape, json));
     }
 

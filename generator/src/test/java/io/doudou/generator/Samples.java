@@ -115,9 +115,9 @@ final class Samples {
             return record(type, bound, depth);
         }
         if (type.isSealed()) {
-            var shapes = type.getPermittedSubclasses();
-            int index = depth >= DEPTH_MAX ? 0 : random.nextInt(shapes.length);
-            return plain(shapes[index], ofShape(type, shapes[index], bound), depth + 1);
+            var variants = type.getPermittedSubclasses();
+            int index = depth >= DEPTH_MAX ? 0 : random.nextInt(variants.length);
+            return plain(variants[index], bindVariant(type, variants[index], bound), depth + 1);
         }
         if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];
@@ -126,11 +126,11 @@ final class Samples {
     }
 
     /** Binds a record's type parameters by position to those of its sealed interface. */
-    private static Map<Type, AnnotatedType> ofShape(
-            Class<?> choice, Class<?> shape, Map<Type, AnnotatedType> bound) {
+    private static Map<Type, AnnotatedType> bindVariant(
+            Class<?> choice, Class<?> variant, Map<Type, AnnotatedType> bound) {
         var inner = new HashMap<Type, AnnotatedType>();
-        for (int i = 0; i < shape.getTypeParameters().length; i++) {
-            inner.put(shape.getTypeParameters()[i], bound.get(choice.getTypeParameters()[i]));
+        for (int i = 0; i < variant.getTypeParameters().length; i++) {
+            inner.put(variant.getTypeParameters()[i], bound.get(choice.getTypeParameters()[i]));
         }
         return inner;
     }

@@ -49,7 +49,7 @@ final class ServedFixture implements AutoCloseable {
     }
 
     /** Sends a plain HTTP request, without the generated client. */
-    HttpResponse<String> ask(String method, String target, String body, String... headers)
+    HttpResponse<String> send(String method, String target, String body, String... headers)
             throws IOException, InterruptedException {
         var content = body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body);
         var request = HttpRequest.newBuilder(URI.create(address + target)).method(method, content);
@@ -68,17 +68,18 @@ final class ServedFixture implements AutoCloseable {
     }
 
     /** As {@link #call}, but within the process of the service. */
-    Object callInside(String name, String service, String method, Object... arguments)
+    Object callInProcess(String name, String service, String method, Object... arguments)
             throws Exception {
         return call(server.client(name), service, method, arguments);
     }
 
-    private Object call(ServiceClient by, String service, String method, Object... arguments)
+    private Object call(
+            ServiceClient serviceClient, String service, String method, Object... arguments)
             throws Exception {
         var client =
                 compiled.type(service + "Client")
                         .getMethod("of", ServiceClient.class)
-                        .invoke(null, by);
+                        .invoke(null, serviceClient);
         var called =
                 Arrays.stream(client.getClass().getMethods())
                         .filter(each -> each.getName().equals(method) && !each.isBridge())

@@ -38,22 +38,22 @@ class StrictTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static int ask(int route, String query, Body body) throws Exception {
+    private static int send(int route, String query, Body body) throws Exception {
         var request = new Request("", "", query, Map.of(), FieldList.of(), body, "", "http");
         return routes.list().get(route).handler().handle(request).status();
     }
 
     @Test
     void anUnknownParameterIsNamed() throws Exception {
-        assertThat(ask(0, "ids[]=1&ids=2&size=3", Response.NO_BODY)).isEqualTo(200);
-        assertThat(ask(1, "", Response.NO_BODY)).isEqualTo(200);
-        assertThat(ask(2, "", new Body.Bytes(bytes("name=a")))).isEqualTo(200);
-        assertThatThrownBy(() -> ask(0, "id=1&size=3&sort=up", Response.NO_BODY))
+        assertThat(send(0, "ids[]=1&ids=2&size=3", Response.NO_BODY)).isEqualTo(200);
+        assertThat(send(1, "", Response.NO_BODY)).isEqualTo(200);
+        assertThat(send(2, "", new Body.Bytes(bytes("name=a")))).isEqualTo(200);
+        assertThatThrownBy(() -> send(0, "id=1&size=3&sort=up", Response.NO_BODY))
                 .isInstanceOf(Fault.class)
                 .hasMessageContainingAll("id is not known", "sort is not known");
-        assertThatThrownBy(() -> ask(1, "all%0A=1", Response.NO_BODY))
+        assertThatThrownBy(() -> send(1, "all%0A=1", Response.NO_BODY))
                 .hasMessageContaining("all? is not known");
-        assertThatThrownBy(() -> ask(2, "", new Body.Bytes(bytes("name=a&nam=b"))))
+        assertThatThrownBy(() -> send(2, "", new Body.Bytes(bytes("name=a&nam=b"))))
                 .hasMessageContaining("nam is not known");
     }
 

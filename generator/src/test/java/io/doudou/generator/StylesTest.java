@@ -43,16 +43,16 @@ class StylesTest {
 
     @Test
     void anInvalidRequestHasTheStatusOfItsMethod() throws Exception {
-        var refused = styles.ask("GET", "/codes/x", "");
+        var refused = styles.send("GET", "/codes/x", "");
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body()).contains("\"status\":422", "must be a whole number");
-        assertThat(styles.ask("GET", "/codes/7", "").body()).isEqualTo("7");
+        assertThat(styles.send("GET", "/codes/7", "").body()).isEqualTo("7");
     }
 
     @Test
     void aClampedNumberHasAnySize() throws Exception {
         var pages = "{\"first\":-1" + "0".repeat(30) + ",\"others\":[1e3]}";
-        var clamped = styles.ask("POST", "/pages/1" + "0".repeat(30), pages, "Content-Type", JSON);
+        var clamped = styles.send("POST", "/pages/1" + "0".repeat(30), pages, "Content-Type", JSON);
         assertThat(clamped.body())
                 .isEqualTo(
                         "{\"first\":9223372036854775807,\"others\":[-9223372036854775808,1000]}");
@@ -61,7 +61,7 @@ class StylesTest {
 
     @Test
     void aDeleteHasABody() throws Exception {
-        assertThat(styles.ask("DELETE", "/users", FILTER, "Content-Type", JSON).body())
+        assertThat(styles.send("DELETE", "/users", FILTER, "Content-Type", JSON).body())
                 .isEqualTo(FILTER);
         assertThat(styles.call(SERVICE, "remove", filter())).isEqualTo(filter());
     }
@@ -73,9 +73,10 @@ class StylesTest {
     }
 
     @Test
-    void listsAreOneTextInPathHeaderAndQuery() throws Exception {
-        var asked = styles.ask("GET", "/users/1,2?kinds=READER%7Clibrary-staff", "", "X-Tags", "a");
-        assertThat(asked.body()).isEqualTo("\"[1, 2] [a] [READER, STAFF]\"");
+    void listsAreDelimitedStringsInPathHeaderAndQuery() throws Exception {
+        var response =
+                styles.send("GET", "/users/1,2?kinds=READER%7Clibrary-staff", "", "X-Tags", "a");
+        assertThat(response.body()).isEqualTo("\"[1, 2] [a] [READER, STAFF]\"");
         var kinds = Arrays.asList(kind("STAFF"), kind("READER"));
         assertThat(styles.call(SERVICE, "users", List.of(7L, 8L), List.of("b", "c"), kinds))
                 .isEqualTo("[7, 8] [b, c] [STAFF, READER]");
@@ -84,43 +85,43 @@ class StylesTest {
     }
 
     @Test
-    void aWrongValueWithinATextIsNamedByItsPlace() throws Exception {
-        assertThat(styles.ask("GET", "/users/1,x", "").body()).contains("\"ids[1]\"");
+    void anInvalidElementOfADelimitedListIsNamedByItsIndex() throws Exception {
+        assertThat(styles.send("GET", "/users/1,x", "").body()).contains("\"ids[1]\"");
     }
 
     @Test
-    void partsOfAnObjectStandInBrackets() throws Exception {
+    void deepObjectsUseBracketNotation() throws Exception {
         var query =
                 "?filter[name]=Ada&filter[born][from]=1815&filter[sizes][]=1&filter[sizes][]=2"
                         + "&filter[periods][0][from]=1&filter[periods][0][to]=2";
         var encoded = query.replace("[", "%5B").replace("]", "%5D");
-        assertThat(styles.ask("GET", "/users" + encoded, "").body()).isEqualTo(FILTER);
+        assertThat(styles.send("GET", "/users" + encoded, "").body()).isEqualTo(FILTER);
         assertThat(styles.call(SERVICE, "search", filter(), null)).isEqualTo(filter());
         assertThat(styles.call(SERVICE, "add", filter(), "note")).isEqualTo(filter());
-        assertThat(styles.ask("GET", "/users", "").body())
+        assertThat(styles.send("GET", "/users", "").body())
                 .contains("{\"name\":\"filter\",\"detail\":\"must be given\"}");
-        assertThat(styles.ask("GET", "/users?filter%5Bborn%5D%5Bfrom%5D=x", "").body())
+        assertThat(styles.send("GET", "/users?filter%5Bborn%5D%5Bfrom%5D=x", "").body())
                 .contains("\"filter.born.from\"")
                 .contains("\"filter.name\"");
     }
 
     @Test
     void theNamesOfAMapInBracketsMayBeNumbers() throws Exception {
-        assertThat(styles.ask("GET", "/labels?labels%5B0%5D=a&labels%5B1%5D=b", "").body())
+        assertThat(styles.send("GET", "/labels?labels%5B0%5D=a&labels%5B1%5D=b", "").body())
                 .isEqualTo("{\"0\":\"a\",\"1\":\"b\"}");
         assertThat(styles.call(SERVICE, "labels", Map.of("0", "a"))).isEqualTo(Map.of("0", "a"));
     }
 
     @Test
-    void aFormWithoutFilesMayBeSentInParts() throws Exception {
+    void aFormWithoutFilesMayBeMultipart() throws Exception {
         var years = type("Years").getConstructors()[0].newInstance(1815, 1852);
         assertThat(styles.call(SERVICE, "send", "Ada", years))
                 .isEqualTo("Ada Years[from=1815, to=1852]");
-        assertThat(styles.ask("POST", "/messages", "to=Ada", "Content-Type", FORM).statusCode())
+        assertThat(styles.send("POST", "/messages", "to=Ada", "Content-Type", FORM).statusCode())
                 .isEqualTo(415);
         var part = "--x\r\nContent-Disposition: form-data; name=\"to\"\r\n\r\nAda\r\n--x--\r\n";
         var sent =
-                styles.ask(
+                styles.send(
                         "POST",
                         "/messages",
                         part,
@@ -145,7 +146,7 @@ class StylesTest {
         assertThat(postJson("/seats", wrong))
                 .contains("{\"name\":\"place.numbr\",\"detail\":\"is not known\"}");
         var stand = "{\"type\":\"Stand\",\"name\":\"A\",\"row\":1}";
-        assertThat(styles.ask("POST", "/seats", stand, "Content-Type", JSON).statusCode())
+        assertThat(styles.send("POST", "/seats", stand, "Content-Type", JSON).statusCode())
                 .isEqualTo(200);
         assertThat(document().split("\"additionalProperties\":false"))
                 .as("the record, and the record with its type")
@@ -191,24 +192,25 @@ class StylesTest {
 
     @Test
     void aParameterThatMayBeLeftOutIsNeitherEmptyNorNull() throws Exception {
-        assertThat(styles.ask("GET", "/sizes", "").body()).isEqualTo("false");
-        assertThat(styles.ask("GET", "/sizes?size=", "").statusCode()).isEqualTo(400);
+        assertThat(styles.send("GET", "/sizes", "").body()).isEqualTo("false");
+        assertThat(styles.send("GET", "/sizes?size=", "").statusCode()).isEqualTo(400);
         assertThat(postJson("/sizes", "[1]")).isEqualTo("1");
         assertThat(postJson("/sizes", "null")).contains("must not be null");
     }
 
     @Test
-    void aTextIsNoObject() throws Exception {
-        assertThat(styles.ask("GET", "/areas?area=2", "").body()).contains("must be an object");
-        assertThat(styles.ask("GET", "/areas?area=", "").body()).isEqualTo("false");
-        assertThat(styles.ask("GET", "/areas?area%5Bwidth%5D=2", "").body()).isEqualTo("true");
-        assertThat(styles.ask("GET", "/areas?area%5B%5D=2", "").body()).doesNotContain("area must");
+    void aPlainValueIsRejectedForADeepObject() throws Exception {
+        assertThat(styles.send("GET", "/areas?area=2", "").body()).contains("must be an object");
+        assertThat(styles.send("GET", "/areas?area=", "").body()).isEqualTo("false");
+        assertThat(styles.send("GET", "/areas?area%5Bwidth%5D=2", "").body()).isEqualTo("true");
+        assertThat(styles.send("GET", "/areas?area%5B%5D=2", "").body())
+                .doesNotContain("area must");
     }
 
     @Test
     void aRecordMayHaveAMediaTypeOfItsOwn() throws Exception {
         var type = "application/vnd.box+json";
-        var box = styles.ask("GET", "/boxes", "", "Accept", type);
+        var box = styles.send("GET", "/boxes", "", "Accept", type);
         assertThat(box.headers().firstValue("Content-Type")).hasValue(type);
         assertThat(box.body()).isEqualTo("{\"width\":1}");
         assertThat(styles.call(SERVICE, "smallest"))
@@ -217,8 +219,8 @@ class StylesTest {
 
     @Test
     void aBodyOfAnyTypeMayBeMissing() throws Exception {
-        assertThat(styles.ask("PUT", "/notes", "").body()).isEqualTo("false");
-        assertThat(styles.ask("PUT", "/notes", "a", "Content-Type", "text/plain").body())
+        assertThat(styles.send("PUT", "/notes", "").body()).isEqualTo("false");
+        assertThat(styles.send("PUT", "/notes", "a", "Content-Type", "text/plain").body())
                 .isEqualTo("true");
         assertThat(styles.call(SERVICE, "hasNote", new Object[] {null})).isEqualTo(false);
         assertThat(styles.call(SERVICE, "hasNote", "a")).isEqualTo(true);
@@ -256,17 +258,19 @@ class StylesTest {
     }
 
     @Test
-    void callersThatAskForXmlGetTheBytesThatTheyMaySend() throws Exception {
+    void xmlSurvivesARoundTrip() throws Exception {
         var xml =
                 "<?xml version=\"1.0\" encoding=\"UTF-8\"?><shelf id=\"7\"><books><book>A &amp; B"
                     + "</book><book>&lt;C&gt;</book></books><Floor>1</Floor><away><from>1</from>"
                     + "<to>2</to></away><away><from>3</from></away></shelf>";
-        var sent = styles.ask("POST", "/shelves", xml, "Content-Type", XML, "Accept", XML);
+        var sent = styles.send("POST", "/shelves", xml, "Content-Type", XML, "Accept", XML);
         assertThat(sent.body()).isEqualTo(xml);
         assertThat(sent.headers().firstValue("Content-Type")).hasValue(XML);
-        var either = styles.ask("POST", "/shelves", xml, "Content-Type", XML, "Accept", "*/*");
+        var either = styles.send("POST", "/shelves", xml, "Content-Type", XML, "Accept", "*/*");
         assertThat(either.body()).startsWith("{\"id\":7,\"books\":[\"A & B\",\"<C>\"],");
-        assertThat(styles.ask("GET", "/shelves", "", "Accept", "text/html, application/xml").body())
+        assertThat(
+                        styles.send("GET", "/shelves", "", "Accept", "text/html, application/xml")
+                                .body())
                 .endsWith("<list><shelf id=\"7\"><books></books></shelf></list>");
     }
 
@@ -320,10 +324,10 @@ class StylesTest {
     @Test
     void onlyMediaTypesOfTheMethodAreTaken() throws Exception {
         assertThat(
-                        styles.ask("POST", "/keepers", "id=7", "Content-Type", "text/plain")
+                        styles.send("POST", "/keepers", "id=7", "Content-Type", "text/plain")
                                 .statusCode())
                 .isEqualTo(415);
-        assertThat(styles.ask("POST", "/boxes", "width=2", "Content-Type", FORM).statusCode())
+        assertThat(styles.send("POST", "/boxes", "width=2", "Content-Type", FORM).statusCode())
                 .isEqualTo(415);
     }
 
@@ -335,11 +339,11 @@ class StylesTest {
 
     /** The body of the response. */
     private static String postJson(String target, String json) throws Exception {
-        return styles.ask("POST", target, json, "Content-Type", JSON).body();
+        return styles.send("POST", target, json, "Content-Type", JSON).body();
     }
 
     private static String keeper(String body, String type) throws Exception {
-        return styles.ask("POST", "/keepers", body, "Content-Type", type).body();
+        return styles.send("POST", "/keepers", body, "Content-Type", type).body();
     }
 
     private static Object filter() throws Exception {

@@ -33,13 +33,13 @@ final class Summary {
                                 info.path("version").asText(),
                                 info.path("license").path("name").asText()));
         for (var scheme : document.path("components").path("securitySchemes").properties()) {
-            var way = scheme.getValue();
+            var definition = scheme.getValue();
             lines.add(
                     "login %s %s %s"
                             .formatted(
                                     document.path("security").path(0).fieldNames().next(),
-                                    way.path("type").asText(),
-                                    way.path("scheme").asText()));
+                                    definition.path("type").asText(),
+                                    definition.path("scheme").asText()));
         }
         lines.add("");
         for (var path : document.path("paths").properties()) {
@@ -82,8 +82,8 @@ final class Summary {
 
     private JsonNode content(JsonNode response) {
         var reference = response.path("$ref").asText();
-        var whole = reference.isEmpty() ? response : document.at(reference.substring(1));
-        return whole.path("content").path("application/json").path("schema");
+        var resolved = reference.isEmpty() ? response : document.at(reference.substring(1));
+        return resolved.path("content").path("application/json").path("schema");
     }
 
     private static String members(JsonNode schema) {

@@ -29,7 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 class TopicsTest {
 
     private final Broker broker = Broker.inMemory(Ticker.system(), new Random(1));
-    private final LinkedBlockingQueue<List<Object>> heard = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<List<Object>> received = new LinkedBlockingQueue<>();
 
     @TempDir private Path output;
     private Compiled compiled;
@@ -53,7 +53,7 @@ class TopicsTest {
         var lost = type("OrderEvents$Lost").getConstructors()[0].newInstance(7L);
         events.getMethod("placed", placed.getClass()).invoke(publisher, placed);
         events.getMethod("ended", type("OrderEvents$End")).invoke(publisher, lost);
-        assertThat(List.of(heard.take(), heard.take()))
+        assertThat(List.of(received.take(), received.take()))
                 .containsExactlyInAnyOrder(List.of("placed", placed), List.of("ended", lost));
     }
 
@@ -73,7 +73,7 @@ class TopicsTest {
         listen();
         var placed = placed(7);
         publisherOf("placed").publish(placed);
-        assertThat(heard.take()).containsExactly("placed", placed);
+        assertThat(received.take()).containsExactly("placed", placed);
     }
 
     @Test
@@ -88,7 +88,7 @@ class TopicsTest {
             var body = codec.fromJson(shape, json.getBytes(StandardCharsets.UTF_8));
             var message = Message.of(body).with(Message.CONTENT_TYPE, codec.contentType());
             broker.publish("orders", message);
-            assertThat(heard.take()).containsExactly("placed", placed(7));
+            assertThat(received.take()).containsExactly("placed", placed(7));
         }
     }
 
@@ -103,7 +103,7 @@ class TopicsTest {
         for (var reason : List.of("is cut off", "cannot read a message of type text/yaml")) {
             assertThat(dead.take().message().header("Dead-Reason").orElseThrow()).contains(reason);
         }
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
@@ -114,7 +114,7 @@ class TopicsTest {
         publisherOf("placed").publish(placed(-1));
         assertThat(dead.take().message().header("Dead-Reason").orElseThrow())
                 .contains("event.id must be");
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     private void listen() throws Exception {
@@ -123,7 +123,7 @@ class TopicsTest {
                 Proxy.newProxyInstance(
                         compiled.loader(),
                         new Class<?>[] {contract},
-                        (self, method, values) -> note(method, values));
+                        (self, method, values) -> recordCall(method, values));
         var listeners = (Listeners) topics("of", contract).invoke(null, listener);
         for (var each : listeners.queue("billing").list()) {
             assertThat(each.terms().queue()).contains("billing");
@@ -131,8 +131,8 @@ class TopicsTest {
         }
     }
 
-    private boolean note(Method method, Object[] values) {
-        return heard.add(List.of(method.getName(), values[0]));
+    private boolean recordCall(Method method, Object[] values) {
+        return received.add(List.of(method.getName(), values[0]));
     }
 
     @SuppressWarnings("unchecked")

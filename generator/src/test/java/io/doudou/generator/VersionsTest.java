@@ -34,32 +34,32 @@ class VersionsTest {
 
     @Test
     void aHeaderSelectsTheVersion() throws Exception {
-        assertThat(shelves.ask("GET", "/shelves/3", "").body()).isEqualTo("[\"Emma\"]");
-        assertThat(shelves.ask("GET", "/shelves/3", "", "Api-Version", "1").body())
+        assertThat(shelves.send("GET", "/shelves/3", "").body()).isEqualTo("[\"Emma\"]");
+        assertThat(shelves.send("GET", "/shelves/3", "", "Api-Version", "1").body())
                 .isEqualTo("[\"Emma\"]");
-        assertThat(shelves.ask("GET", "/shelves/3", "", "Api-Version", "2").body())
+        assertThat(shelves.send("GET", "/shelves/3", "", "Api-Version", "2").body())
                 .isEqualTo("{\"id\":3,\"books\":[\"Emma\"]}");
-        assertThat(shelves.ask("GET", "/halls", "").body()).isEqualTo("[\"hall\"]");
-        var unknown = shelves.ask("GET", "/shelves/3", "", "Api-Version", "3");
+        assertThat(shelves.send("GET", "/halls", "").body()).isEqualTo("[\"hall\"]");
+        var unknown = shelves.send("GET", "/shelves/3", "", "Api-Version", "3");
         assertThat(unknown.statusCode()).isEqualTo(400);
         assertThat(unknown.body()).contains("version.unknown", "1, 2");
     }
 
     @Test
     void theOldVersionAnnouncesItsDeprecation() throws Exception {
-        var old = shelves.ask("GET", "/shelves/3", "", "Api-Version", "1").headers();
+        var old = shelves.send("GET", "/shelves/3", "", "Api-Version", "1").headers();
         assertThat(old.firstValue("Sunset")).contains("Wed, 30 Jun 2027 00:00:00 GMT");
         assertThat(old.firstValue("Vary")).contains("Api-Version");
-        var latest = shelves.ask("GET", "/shelves/3", "", "Api-Version", "2").headers();
+        var latest = shelves.send("GET", "/shelves/3", "", "Api-Version", "2").headers();
         assertThat(latest.firstValue("Sunset")).isEmpty();
     }
 
     @Test
-    void generatedClientsAskForTheirOwn() throws Exception {
+    void generatedClientsRequestTheirOwnVersion() throws Exception {
         assertThat(shelves.call("versions.ShelfService", "shelf", 3L)).hasToString("[Emma]");
         assertThat(shelves.call("versions.ShelfService2", "shelf", 3L))
                 .hasToString("Shelf[id=3, books=[Emma]]");
-        assertThat(shelves.callInside("shelfservice2", "versions.ShelfService2", "shelf", 3L))
+        assertThat(shelves.callInProcess("shelfservice2", "versions.ShelfService2", "shelf", 3L))
                 .hasToString("Shelf[id=3, books=[Emma]]");
     }
 

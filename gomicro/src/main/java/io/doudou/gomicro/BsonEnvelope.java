@@ -14,9 +14,9 @@ import java.util.Optional;
  * {ServiceMethod, Seq}} in front of the document that is the message. In a response it may also
  * have an {@code Error}.
  *
- * @param head the first document, as it was written
+ * @param header the first document, as it was written
  */
-record BsonEnvelope(byte[] head, byte[] message) {
+record BsonEnvelope(byte[] header, byte[] message) {
 
     /** Messages in these envelopes use Go's field names. */
     static final String CONTENT_TYPE = "application/bsonrpc";
@@ -51,16 +51,18 @@ record BsonEnvelope(byte[] head, byte[] message) {
     /**
      * The envelope of a response.
      *
-     * @param head of the request, which a response repeats
+     * @param header of the request, which a response repeats
      * @param error empty when there is none
      */
-    static byte[] response(byte[] head, String error, byte[] message) {
-        return error.isEmpty() ? joined(head, message) : joined(with(head, "Error", error), EMPTY);
+    static byte[] response(byte[] header, String error, byte[] message) {
+        return error.isEmpty()
+                ? joined(header, message)
+                : joined(with(header, "Error", error), EMPTY);
     }
 
-    private static byte[] joined(byte[] head, byte[] message) {
+    private static byte[] joined(byte[] header, byte[] message) {
         var rest = message.length == 0 ? EMPTY : message;
-        return ByteBuffer.allocate(head.length + rest.length).put(head).put(rest).array();
+        return ByteBuffer.allocate(header.length + rest.length).put(header).put(rest).array();
     }
 
     /** Returns the document with an additional string field. */

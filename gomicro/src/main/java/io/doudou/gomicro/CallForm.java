@@ -26,24 +26,27 @@ enum CallForm {
                 return unsupported(type);
             }
             var procedure = procedure(headers);
-            return PackEnvelope.of(type, body, procedure)
-                    .map(each -> new Called(procedure, each.message(), each.id(), form.get()))
+            return MessagePackEnvelope.of(type, body, procedure)
+                    .map(each -> new DecodedCall(procedure, each.message(), each.id(), form.get()))
                     .or(() -> ofBson(procedure, type, body, codecs))
-                    .orElseGet(() -> new Called(procedure, body, NONE, form.get()));
+                    .orElseGet(() -> new DecodedCall(procedure, body, NONE, form.get()));
         }
 
-        private static Optional<Called> ofBson(
+        private static Optional<DecodedCall> ofBson(
                 String procedure, String type, byte[] body, Codecs codecs) {
             var form = MessageForm.of(BsonEnvelope.CONTENT_TYPE, codecs);
             return BsonEnvelope.of(type, body)
                     .filter(_ -> form.isPresent())
-                    .map(each -> new Called(procedure, each.message(), each.head(), form.get()));
+                    .map(
+                            each ->
+                                    new DecodedCall(
+                                            procedure, each.message(), each.header(), form.get()));
         }
 
         @Override
-        Reply.Whole answer(Called call, CallResult result) {
+        Reply.Whole encodeResponse(DecodedCall call, CallResult result) {
             if (call.id().length > 0) {
-                return packed(call, result);
+                return enveloped(call, result);
             }
             if (result.isFailed()) {
                 return failed(JSON, result);
@@ -56,12 +59,12 @@ enum CallForm {
         }
 
         // The error is also in the envelope, where this caller looks first.
-        private Reply.Whole packed(Called call, CallResult result) {
+        private Reply.Whole enveloped(DecodedCall call, CallResult result) {
             var error = result.isFailed() ? result.error() : "";
             var content =
                     BsonEnvelope.isFor(call.form())
                             ? BsonEnvelope.response(call.id(), error, result.content())
-                            : PackEnvelope.response(call.id(), error, result.content());
+                            : MessagePackEnvelope.response(call.id(), error, result.content());
             return result.isFailed()
                     ? failed(call.form().contentType(), new CallResult(error, content))
                     : Reply.of(call.form().contentType(), content);
@@ -79,22 +82,22 @@ enum CallForm {
                 var id = members.getOrDefault("id", NO_ID);
                 if (method == null) {
                     // Callers that send raw bytes leave the envelope out.
-                    return new Called(endpoint(headers), body, id, MessageForm.JSON);
+                    return new DecodedCall(endpoint(headers), body, id, MessageForm.JSON);
                 }
                 var arguments = params == null ? null : JsonParts.ofList(params);
-                return new Called(
+                return new DecodedCall(
                         JsonParts.text(method),
                         arguments == null || arguments.isEmpty() ? NONE : arguments.getFirst(),
                         id,
                         MessageForm.JSON);
             } catch (IllegalArgumentException broken) {
-                var nobody = new Called("", NONE, NO_ID, MessageForm.JSON);
-                return new Refused(answer(nobody, malformed(broken)));
+                var emptyCall = new DecodedCall("", NONE, NO_ID, MessageForm.JSON);
+                return new Refused(encodeResponse(emptyCall, malformed(broken)));
             }
         }
 
         @Override
-        Reply.Whole answer(Called call, CallResult result) {
+        Reply.Whole encodeResponse(DecodedCall call, CallResult result) {
             var json = JsonWriter.write((out, each) -> write(out, call.id(), each), result);
             return Reply.of(JSON_RPC_TYPE, withLineFeed(json));
         }
@@ -112,17 +115,18 @@ enum CallForm {
             try {
                 var envelope = ProtoEnvelope.of(body);
                 var sequence = ByteBuffer.allocate(Long.BYTES).putLong(envelope.sequence());
-                return new Called(envelope.procedure(), envelope.message(), sequence.array(), form);
+                return new DecodedCall(
+                        envelope.procedure(), envelope.message(), sequence.array(), form);
             } catch (Malformed broken) {
-                var bare = new Called(endpoint(headers), body, NO_SEQUENCE, form);
+                var bare = new DecodedCall(endpoint(headers), body, NO_SEQUENCE, form);
                 return bare.procedure().isEmpty()
-                        ? new Refused(answer(bare, malformed(broken)))
+                        ? new Refused(encodeResponse(bare, malformed(broken)))
                         : bare;
             }
         }
 
         @Override
-        Reply.Whole answer(Called call, CallResult outcome) {
+        Reply.Whole encodeResponse(DecodedCall call, CallResult outcome) {
             var envelope =
                     new ProtoEnvelope(
                             call.procedure(),
@@ -144,10 +148,10 @@ enum CallForm {
     abstract Call call(HeaderList headers, byte[] body, Codecs codecs);
 
     /** Encodes the response for a result. */
-    abstract Reply.Whole answer(Called call, CallResult result);
+    abstract Reply.Whole encodeResponse(DecodedCall call, CallResult result);
 
     /** The content type of responses. */
-    String contentType(Called call) {
+    String contentType(DecodedCall call) {
         return switch (this) {
             case HEADERS -> call.form().contentType();
             case JSON_RPC -> JSON_RPC_TYPE;
@@ -173,7 +177,7 @@ enum CallForm {
     }
 
     /** Whether this is certainly an RPC, and not a REST request to the root path. */
-    static boolean isCertain(HeaderList headers) {
+    static boolean isDefinitelyRpc(HeaderList headers) {
         var type = type(headers);
         return type.equals(JSON_RPC_TYPE) || type.equals(PROTO_RPC_TYPE) || hasMicroHeader(headers);
     }
@@ -249,14 +253,15 @@ enum CallForm {
      * @param id the encoded call id, which the response echoes
      * @param form the format of the message and of its response
      */
-    record Called(String procedure, byte[] message, byte[] id, MessageForm form) implements Call {
+    record DecodedCall(String procedure, byte[] message, byte[] id, MessageForm form)
+            implements Call {
 
         /** Returns a copy that uses the JSON mapping of programs in other languages. */
-        Called ofOthers() {
-            return new Called(procedure, message, id, form.ofOthers());
+        DecodedCall withProtobufJson() {
+            return new DecodedCall(procedure, message, id, form.ofOthers());
         }
     }
 
     /** A request that is not a valid call, with its error response. */
-    record Refused(Reply.Whole answer) implements Call {}
+    record Refused(Reply.Whole response) implements Call {}
 }

@@ -11,18 +11,18 @@ import io.doudou.protobuf.MicroError;
  */
 record CallResult(String error, byte[] content) {
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     static CallResult done(byte[] message) {
         return new CallResult("", message);
     }
 
     static CallResult failed(String error) {
-        return new CallResult(error, NOTHING);
+        return new CallResult(error, EMPTY);
     }
 
     static CallResult failed(String service, Fault fault) {
-        return failed(service, fault, NOTHING);
+        return failed(service, fault, EMPTY);
     }
 
     static CallResult failed(String service, Fault fault, byte[] problem) {

@@ -17,28 +17,28 @@ import java.io.InterruptedIOException;
  */
 final class CallerValues implements Source<byte[]> {
 
-    private static final byte[] ZERO = {'{', '}'};
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final Incoming connection;
     private final HttpMessages messages;
-    private final @Nullable CalledStream form;
-    private final boolean isOf2016;
+    private final @Nullable StreamMessageCodec codec;
+    private final boolean isLegacyFormat;
     private boolean isEnded;
 
     /**
-     * @param form null: the messages are bare JSON
-     * @param isOf2016 whether the client uses the format of 2016, which does not mark stream
+     * @param codec null: the messages are bare JSON
+     * @param isLegacyFormat whether the client uses the format of 2016, which does not mark stream
      *     messages
      */
     CallerValues(
             Incoming connection,
-            @Nullable CalledStream form,
-            boolean isOf2016,
+            @Nullable StreamMessageCodec codec,
+            boolean isLegacyFormat,
             int messageBytesMax) {
         this.connection = connection;
         this.messages = new HttpMessages(connection.stream(), messageBytesMax, connection::keep);
-        this.form = form;
-        this.isOf2016 = isOf2016;
+        this.codec = codec;
+        this.isLegacyFormat = isLegacyFormat;
     }
 
     @Override
@@ -53,9 +53,9 @@ final class CallerValues implements Source<byte[]> {
                 close();
                 return null;
             }
-            return form == null
-                    ? message.body().length == 0 ? ZERO : message.body()
-                    : form.opened(message.body());
+            return codec == null
+                    ? message.body().length == 0 ? EMPTY_OBJECT : message.body()
+                    : codec.decode(message.body());
         } catch (InterruptedIOException interrupted) {
             throw new Cancelled("interrupted while messages are read", interrupted);
         } catch (IOException broken) {
@@ -64,12 +64,12 @@ final class CallerValues implements Source<byte[]> {
     }
 
     private boolean isEnd(HttpMessages.Message message) {
-        var isOfStream =
+        var isStreamMessage =
                 message.start().startsWith("POST / HTTP/1.")
-                        && (isOf2016
+                        && (isLegacyFormat
                                 || MicroHeaders.get(message.headers(), MicroHeaders.STREAM)
                                         != null);
-        if (!isOfStream) {
+        if (!isStreamMessage) {
             throw new Fault(400, "stream.foreign", "Only messages of the stream may come here.");
         }
         var error = MicroHeaders.get(message.headers(), MicroHeaders.ERROR);

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class HttpMessages {
 
     /** The size limit of the start line and headers. */
-    private static final int HEAD_BYTES_MAX = 16 << 10;
+    private static final int HEADER_BYTES_MAX = 16 << 10;
 
     private static final int HEADERS_MAX = 100;
     private static final int READ_BYTES = 16 << 10;
@@ -36,7 +36,7 @@ final class HttpMessages {
 
     private final InputStream in;
     private final int bodyBytesMax;
-    private final IntConsumer keeping;
+    private final IntConsumer onBuffered;
     private final byte[] buffer = new byte[READ_BYTES];
     private int at;
     private int end;
@@ -45,12 +45,12 @@ final class HttpMessages {
      * Creates a reader.
      *
      * @param bodyBytesMax how long the body of a message may be
-     * @param keeping receives the buffered size of an incomplete message
+     * @param onBuffered receives the buffered size of an incomplete message
      */
-    HttpMessages(InputStream in, int bodyBytesMax, IntConsumer keeping) {
+    HttpMessages(InputStream in, int bodyBytesMax, IntConsumer onBuffered) {
         this.in = in;
         this.bodyBytesMax = bodyBytesMax;
-        this.keeping = keeping;
+        this.onBuffered = onBuffered;
     }
 
     /**
@@ -63,12 +63,12 @@ final class HttpMessages {
         if (at == end && !fill()) {
             return null;
         }
-        var room = new int[] {HEAD_BYTES_MAX};
-        var start = line(room);
+        var bytesLeft = new int[] {HEADER_BYTES_MAX};
+        var start = line(bytesLeft);
         var headers = new HeaderList();
-        for (var line = line(room); !line.isEmpty(); line = line(room)) {
+        for (var line = line(bytesLeft); !line.isEmpty(); line = line(bytesLeft)) {
             if (headers.count() == HEADERS_MAX) {
-                throw tooLargeHead();
+                throw headersTooLarge();
             }
             var colon = line.indexOf(':');
             if (colon < 1 || line.charAt(colon - 1) <= ' ' || line.charAt(0) <= ' ') {
@@ -103,26 +103,26 @@ final class HttpMessages {
         }
         var body = new ByteArrayOutputStream();
         read(Long.parseLong(text), body);
-        return taken(body);
+        return finishBody(body);
     }
 
     private byte[] chunks() throws IOException {
         var body = new ByteArrayOutputStream();
-        var room = new int[] {HEAD_BYTES_MAX};
-        for (var size = chunkSize(room); size > 0; size = chunkSize(room)) {
+        var bytesLeft = new int[] {HEADER_BYTES_MAX};
+        for (var size = chunkSize(bytesLeft); size > 0; size = chunkSize(bytesLeft)) {
             read(size, body);
             // Only CR and LF may follow.
             line(new int[] {2}, () -> malformed("A chunk is longer than its size."));
-            room[0] = HEAD_BYTES_MAX;
+            bytesLeft[0] = HEADER_BYTES_MAX;
         }
-        while (!line(room).isEmpty()) {
+        while (!line(bytesLeft).isEmpty()) {
             // Trailers are ignored.
         }
-        return taken(body);
+        return finishBody(body);
     }
 
-    private long chunkSize(int[] room) throws IOException {
-        var line = line(room, () -> malformed("The size line of a chunk is too long."));
+    private long chunkSize(int[] bytesLeft) throws IOException {
+        var line = line(bytesLeft, () -> malformed("The size line of a chunk is too long."));
         var digits = line.split(";", 2)[0].strip();
         if (digits.isEmpty()
                 || digits.length() > CHUNK_DIGITS_MAX
@@ -141,7 +141,7 @@ final class HttpMessages {
         }
         for (var left = count; left > 0; ) {
             if (at == end) {
-                keeping.accept(into.size());
+                onBuffered.accept(into.size());
                 require();
             }
             var part = (int) Math.min(left, end - at);
@@ -151,27 +151,27 @@ final class HttpMessages {
         }
     }
 
-    private byte[] taken(ByteArrayOutputStream body) {
+    private byte[] finishBody(ByteArrayOutputStream body) {
         if (body.size() > READ_BYTES) {
-            keeping.accept(0);
+            onBuffered.accept(0);
         }
         return body.toByteArray();
     }
 
     /** The next line of the headers or trailers. */
-    private String line(int[] room) throws IOException {
-        return line(room, HttpMessages::tooLargeHead);
+    private String line(int[] bytesLeft) throws IOException {
+        return line(bytesLeft, HttpMessages::headersTooLarge);
     }
 
     /** The next line without its end. */
-    private String line(int[] room, Supplier<Fault> tooLong) throws IOException {
+    private String line(int[] bytesLeft, Supplier<Fault> tooLong) throws IOException {
         var line = new StringBuilder();
         while (true) {
             if (at == end) {
                 require();
             }
             var each = (char) (buffer[at++] & 0xff);
-            if (--room[0] < 0) {
+            if (--bytesLeft[0] < 0) {
                 throw tooLong.get();
             }
             if (each == '\n') {
@@ -204,21 +204,21 @@ final class HttpMessages {
         return new Fault(400, "message.malformed", detail);
     }
 
-    private static Fault tooLargeHead() {
+    private static Fault headersTooLarge() {
         return new Fault(431, "header.too-large", "The headers are too large.");
     }
 
     /** The bytes of a message. */
     static byte[] bytes(String start, HeaderList headers, byte[] body) {
-        var head = new StringBuilder(start).append("\r\n");
+        var headerText = new StringBuilder(start).append("\r\n");
         for (int i = 0; i < headers.count(); i++) {
-            head.append(headers.name(i)).append(": ").append(headers.value(i)).append("\r\n");
+            headerText.append(headers.name(i)).append(": ").append(headers.value(i)).append("\r\n");
         }
-        head.append("Content-Length: ").append(body.length).append("\r\n\r\n");
-        var bytes = new byte[head.length() + body.length];
-        var fields = head.toString().getBytes(StandardCharsets.ISO_8859_1);
-        System.arraycopy(fields, 0, bytes, 0, fields.length);
-        System.arraycopy(body, 0, bytes, fields.length, body.length);
+        headerText.append("Content-Length: ").append(body.length).append("\r\n\r\n");
+        var bytes = new byte[headerText.length() + body.length];
+        var headerBytes = headerText.toString().getBytes(StandardCharsets.ISO_8859_1);
+        System.arraycopy(headerBytes, 0, bytes, 0, headerBytes.length);
+        System.arraycopy(body, 0, bytes, headerBytes.length, body.length);
         return bytes;
     }
 }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpStream implements Reply.Takeover {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     private static final String JSON = "application/json";
 
     private final StreamCalls streams;
     private final HeaderList opening;
-    private final @Nullable CalledStream form;
-    private final boolean isOf2016;
+    private final @Nullable StreamMessageCodec codec;
+    private final boolean isLegacyFormat;
     private final int messageBytesMax;
 
     /**
@@ -34,15 +34,15 @@ final class HttpStream implements Reply.Takeover {
     HttpStream(MicroCalls calls, StreamCalls streams, HeaderList opening, int messageBytesMax) {
         this.streams = streams;
         this.opening = opening;
-        this.form = calls.stream(opening, "http").orElse(null);
-        this.isOf2016 = MicroHeaders.get(opening, MicroHeaders.STREAM) == null;
+        this.codec = calls.stream(opening, "http").orElse(null);
+        this.isLegacyFormat = MicroHeaders.get(opening, MicroHeaders.STREAM) == null;
         this.messageBytesMax = messageBytesMax;
     }
 
     @Override
     public Reply.Pieces begin(Incoming connection) throws Exception {
-        var values = new CallerValues(connection, form, isOf2016, messageBytesMax);
-        var call = connection.call(Value.json(NOTHING)).with(opening);
+        var values = new CallerValues(connection, codec, isLegacyFormat, messageBytesMax);
+        var call = connection.call(Value.json(EMPTY)).with(opening);
         return new Responses(streams.begin(opening, call, values));
     }
 
@@ -52,9 +52,9 @@ final class HttpStream implements Reply.Takeover {
     }
 
     private byte[] message(byte[] json) {
-        return form == null
+        return codec == null
                 ? bytes(JSON, null, json)
-                : bytes(form.contentType(), null, form.result(json));
+                : bytes(codec.contentType(), null, codec.result(json));
     }
 
     /** Doudou clients read the whole fault in the body. */
@@ -65,9 +65,9 @@ final class HttpStream implements Reply.Takeover {
     }
 
     private byte[] last(String error, byte[] body) {
-        return form == null
+        return codec == null
                 ? bytes(JSON, error, body)
-                : bytes(form.contentType(), error, form.error(error, body));
+                : bytes(codec.contentType(), error, codec.error(error, body));
     }
 
     private byte[] bytes(String type, @Nullable String error, byte[] body) {
@@ -87,35 +87,35 @@ final class HttpStream implements Reply.Takeover {
     /** The values of the procedure, as response messages. */
     private final class Responses implements Reply.Pieces {
 
-        private final StreamCalls.Begun begun;
-        private boolean isGiven;
+        private final StreamCalls.StreamStart started;
+        private boolean isSent;
 
         // An error is the last message; no EOS follows it.
         private volatile boolean isFailed;
 
-        Responses(StreamCalls.Begun begun) {
-            this.begun = begun;
+        Responses(StreamCalls.StreamStart started) {
+            this.started = started;
         }
 
         @Override
         public byte @Nullable [] next() {
             try {
-                return isFailed ? null : answer();
+                return isFailed ? null : nextMessage();
             } catch (Fault failure) {
                 isFailed = true;
                 return failed(failure);
             }
         }
 
-        private byte @Nullable [] answer() {
-            return switch (begun.outcome()) {
+        private byte @Nullable [] nextMessage() {
+            return switch (started.outcome()) {
                 case null -> {
                     isFailed = true;
-                    yield last(begun.refusal().error(), begun.refusal().content());
+                    yield last(started.refusal().error(), started.refusal().content());
                 }
                 case Outcome.Done done -> {
-                    var isFirst = !isGiven;
-                    isGiven = true;
+                    var isFirst = !isSent;
+                    isSent = true;
                     yield isFirst ? message(done.value().json()) : null;
                 }
                 case Outcome.Streaming streaming -> {
@@ -130,16 +130,16 @@ final class HttpStream implements Reply.Takeover {
         public Reply.End end(@Nullable Fault reason) {
             byte[] last =
                     isFailed
-                            ? NOTHING
+                            ? EMPTY
                             : reason == null
-                                    ? last(MicroHeaders.END_OF_STREAM, NOTHING)
+                                    ? last(MicroHeaders.END_OF_STREAM, EMPTY)
                                     : failed(reason);
             return new Reply.End(last, HeaderList.of());
         }
 
         @Override
         public void close() {
-            if (begun.outcome() instanceof Outcome.Streaming streaming) {
+            if (started.outcome() instanceof Outcome.Streaming streaming) {
                 streaming.values().close();
             }
         }

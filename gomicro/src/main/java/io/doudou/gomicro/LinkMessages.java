@@ -21,22 +21,22 @@ final class LinkMessages implements NodeMessages {
 
     private static final int TOO_LARGE = 413;
 
-    private final String what;
+    private final String label;
     private final Link node;
-    private final byte[] head;
-    private final byte[] asking;
+    private final byte[] requestHeaders;
+    private final byte[] probeHeaders;
     private final int messageBytesMax;
     private final HttpMessages received;
 
     /**
-     * @param what the prefix of error messages: {@code Watch of shop at http://10.0.0.5:8080}
+     * @param label the prefix of error messages: {@code Watch of shop at http://10.0.0.5:8080}
      * @param headers of each message
      */
-    LinkMessages(String what, Link node, HeaderList headers, int messageBytesMax) {
-        this.what = what;
+    LinkMessages(String label, Link node, HeaderList headers, int messageBytesMax) {
+        this.label = label;
         this.node = node;
-        this.head = head(node, headers);
-        this.asking = head(node, asking(headers));
+        this.requestHeaders = encodeHeaders(node, headers);
+        this.probeHeaders = encodeHeaders(node, probeHeaders(headers));
         this.messageBytesMax = messageBytesMax;
         this.received = new HttpMessages(node.in(), messageBytesMax, bytes -> {});
     }
@@ -46,20 +46,24 @@ final class LinkMessages implements NodeMessages {
      * treat it as another {@code EOS}. A go-micro server leaves it unread while the handler runs,
      * and rejects it once the handler has returned.
      */
-    private static HeaderList asking(HeaderList headers) {
-        var asking = headers.copy();
-        asking.set(MicroHeaders.METHOD, MicroHeaders.NO_PROCEDURE);
-        asking.set(MicroHeaders.ENDPOINT, MicroHeaders.NO_PROCEDURE);
-        asking.set("X-" + MicroHeaders.ERROR, MicroHeaders.END_OF_STREAM);
-        return asking;
+    private static HeaderList probeHeaders(HeaderList headers) {
+        var probeHeaders = headers.copy();
+        probeHeaders.set(MicroHeaders.METHOD, MicroHeaders.NO_PROCEDURE);
+        probeHeaders.set(MicroHeaders.ENDPOINT, MicroHeaders.NO_PROCEDURE);
+        probeHeaders.set("X-" + MicroHeaders.ERROR, MicroHeaders.END_OF_STREAM);
+        return probeHeaders;
     }
 
-    private static byte[] head(Link node, HeaderList headers) {
-        var head = new StringBuilder("POST / HTTP/1.1\r\nHost: " + node.host() + "\r\n");
+    private static byte[] encodeHeaders(Link node, HeaderList headers) {
+        var requestHeaders = new StringBuilder("POST / HTTP/1.1\r\nHost: " + node.host() + "\r\n");
         for (int i = 0; i < headers.count(); i++) {
-            head.append(headers.name(i)).append(": ").append(headers.value(i)).append("\r\n");
+            requestHeaders
+                    .append(headers.name(i))
+                    .append(": ")
+                    .append(headers.value(i))
+                    .append("\r\n");
         }
-        return bytes(head.toString());
+        return bytes(requestHeaders.toString());
     }
 
     private static byte[] bytes(String text) {
@@ -73,13 +77,13 @@ final class LinkMessages implements NodeMessages {
 
     @Override
     public boolean send(byte[] body) throws IOException {
-        write(head, "Content-Length: " + body.length + "\r\n\r\n", body);
+        write(requestHeaders, "Content-Length: " + body.length + "\r\n\r\n", body);
         return true;
     }
 
     @Override
-    public boolean askForEnd() throws IOException {
-        write(asking, "Content-Length: 2\r\n\r\n", new byte[] {'{', '}'});
+    public boolean sendEndProbe() throws IOException {
+        write(probeHeaders, "Content-Length: 2\r\n\r\n", new byte[] {'{', '}'});
         return true;
     }
 
@@ -91,16 +95,16 @@ final class LinkMessages implements NodeMessages {
                         + ": "
                         + MicroHeaders.END_OF_STREAM
                         + "\r\nTransfer-Encoding: chunked\r\n\r\n";
-        write(head, headers, bytes("0\r\n\r\n"));
+        write(requestHeaders, headers, bytes("0\r\n\r\n"));
     }
 
     /** Sends a message with a single write. */
     private void write(byte[] start, String more, byte[] body) throws IOException {
-        var piece = new ByteArrayOutputStream(start.length + more.length() + body.length);
-        piece.writeBytes(start);
-        piece.writeBytes(bytes(more));
-        piece.writeBytes(body);
-        node.send(piece.toByteArray());
+        var buffer = new ByteArrayOutputStream(start.length + more.length() + body.length);
+        buffer.writeBytes(start);
+        buffer.writeBytes(bytes(more));
+        buffer.writeBytes(body);
+        node.send(buffer.toByteArray());
     }
 
     @Override
@@ -111,13 +115,13 @@ final class LinkMessages implements NodeMessages {
                 throw closed(null);
             }
             return received(message);
-        } catch (Fault nonsense) {
-            throw nonsense.status() == TOO_LARGE
+        } catch (Fault invalid) {
+            throw invalid.status() == TOO_LARGE
                     ? new Malformed(
-                            what + ": a message has more than " + messageBytesMax + " bytes")
+                            label + ": a message has more than " + messageBytesMax + " bytes")
                     : new Malformed(
-                            what + ": the response is malformed: " + nonsense.getMessage(),
-                            nonsense);
+                            label + ": the response is malformed: " + invalid.getMessage(),
+                            invalid);
         } catch (IOException withinMessage) {
             throw closed(withinMessage);
         }
@@ -125,17 +129,17 @@ final class LinkMessages implements NodeMessages {
 
     private Unknown closed(@org.jspecify.annotations.Nullable IOException cause) {
         return new Unknown(
-                what + ": the node closed the connection in the middle of the stream", cause);
+                label + ": the node closed the connection in the middle of the stream", cause);
     }
 
     private Received received(HttpMessages.Message message) {
         var start = message.start().split(" ", 3);
         if (start.length < 2 || !start[0].startsWith("HTTP/1.")) {
-            throw new Malformed(what + ": the response is malformed: it has no status");
+            throw new Malformed(label + ": the response is malformed: it has no status");
         }
         if (!start[1].equals(OK)) {
             throw new Malformed(
-                    what + ": the node answered " + start[1] + ", which is not a stream message");
+                    label + ": the node answered " + start[1] + ", which is not a stream message");
         }
         return new Received(message.headers(), message.body());
     }

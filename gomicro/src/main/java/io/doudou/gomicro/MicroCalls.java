@@ -36,47 +36,50 @@ final class MicroCalls {
      * @param scheme {@code http}, or the name of a transport
      * @param calls creates the call from its argument
      */
-    Reply.Whole answer(
+    Reply.Whole handle(
             HeaderList headers, byte[] content, String scheme, Function<Value, Call> calls)
             throws Exception {
         var form = CallForm.of(headers);
         return switch (form.call(headers, content, codecs())) {
-            case CallForm.Called called -> answer(headers, form, called, scheme, calls);
-            case CallForm.Refused refused -> refused.answer();
+            case CallForm.DecodedCall called -> handle(headers, form, called, scheme, calls);
+            case CallForm.Refused refused -> refused.response();
         };
     }
 
-    private Reply.Whole answer(
+    private Reply.Whole handle(
             HeaderList headers,
             CallForm form,
-            CallForm.Called called,
+            CallForm.DecodedCall called,
             String scheme,
             Function<Value, Call> calls)
             throws Exception {
         var procedure = application.procedure(called.procedure());
         if (procedure == null) {
-            return form.answer(called, CallResult.failed(unknown(called.procedure())));
+            return form.encodeResponse(called, CallResult.failed(unknown(called.procedure())));
         }
-        var told = told(headers, scheme, called);
-        var shape = told.form().isJson() ? Optional.of(MessageForm.JSON_SHAPE) : procedure.shape();
+        var mapped = withJsonMapping(headers, scheme, called);
+        var shape =
+                mapped.form().isJson() ? Optional.of(MessageForm.JSON_SHAPE) : procedure.shape();
         return shape.isEmpty()
-                ? CallForm.unsupported(told.form().contentType()).answer()
-                : form.answer(told, result(headers, procedure, told, shape.get(), calls));
+                ? CallForm.unsupported(mapped.form().contentType()).response()
+                : form.encodeResponse(
+                        mapped, result(headers, procedure, mapped, shape.get(), calls));
     }
 
     /** Selects descriptor-based JSON mapping for callers that are not Doudou programs. */
-    CallForm.Called told(HeaderList headers, String scheme, CallForm.Called called) {
+    CallForm.DecodedCall withJsonMapping(
+            HeaderList headers, String scheme, CallForm.DecodedCall called) {
         return !called.form().isJson()
                         || MicroHeaders.isOwnJson(headers, scheme)
                         || shape(called.procedure()).isEmpty()
                 ? called
-                : called.ofOthers();
+                : called.withProtobufJson();
     }
 
     private static CallResult result(
             HeaderList headers,
             Procedure procedure,
-            CallForm.Called called,
+            CallForm.DecodedCall called,
             ProcedureShape shape,
             Function<Value, Call> calls)
             throws Exception {
@@ -104,8 +107,8 @@ final class MicroCalls {
             case Outcome.Done done -> {
                 try {
                     yield CallResult.done(form.message(shape.response(), done.value()));
-                } catch (IllegalArgumentException unfit) {
-                    yield CallResult.failed(service, MessageForm.unencodable(unfit));
+                } catch (IllegalArgumentException unencodable) {
+                    yield CallResult.failed(service, MessageForm.unencodable(unencodable));
                 }
             }
             case Outcome.Failed failed ->
@@ -161,16 +164,16 @@ final class MicroCalls {
      * @param opening of the message that opens the stream
      * @param scheme {@code http}, or the name of a transport
      */
-    Optional<CalledStream> stream(HeaderList opening, String scheme) {
+    Optional<StreamMessageCodec> stream(HeaderList opening, String scheme) {
         var form = CallForm.of(opening);
-        if (!(form.call(opening, OPENING, codecs()) instanceof CallForm.Called read)) {
+        if (!(form.call(opening, OPENING, codecs()) instanceof CallForm.DecodedCall read)) {
             return Optional.empty();
         }
-        var called = told(opening, scheme, read);
+        var called = withJsonMapping(opening, scheme, read);
         var shape = shape(called.procedure());
         var isBare = form == CallForm.HEADERS && called.form().isJson();
         return isBare || (shape.isEmpty() && !called.form().isJson())
                 ? Optional.empty()
-                : Optional.of(new CalledStream(form, opening, codecs(), called, shape));
+                : Optional.of(new StreamMessageCodec(form, opening, codecs(), called, shape));
     }
 }

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class MicroClient implements Protocol.Client {
 
-    private static final byte[] NOTHING = {'{', '}'};
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     /** The metadata key under which go-micro nodes name their server implementation. */
     private static final String SERVER = "server";
@@ -52,8 +52,8 @@ final class MicroClient implements Protocol.Client {
         this.node = node;
         var usual = node.codec().map(MessageForm::of).orElse(MessageForm.JSON);
         // An HTTP node here is not a Doudou node, because those are called by their routes.
-        var isOther = node.isHttp() || node.node().metadata().containsKey(SERVER);
-        this.form = isOther ? usual.ofOthers() : usual;
+        var isGoMicro = node.isHttp() || node.node().metadata().containsKey(SERVER);
+        this.form = isGoMicro ? usual.ofOthers() : usual;
     }
 
     @Override
@@ -71,66 +71,68 @@ final class MicroClient implements Protocol.Client {
         var wanted = isStream && hasEnvelope(form) ? MessageForm.JSON.ofOthers() : form;
         var shape = wanted.isJson() ? null : call.shape().orElse(null);
         var format = shape == null ? MessageForm.JSON : wanted;
-        return isStream ? stream(call, format, shape) : single(call, format, shape);
+        return isStream ? stream(call, format, shape) : unary(call, format, shape);
     }
 
-    private Outcome single(NodeCall call, MessageForm format, @Nullable ProcedureShape shape) {
+    private Outcome unary(NodeCall call, MessageForm format, @Nullable ProcedureShape shape) {
         var headers = headers(call, format);
         call.leftNanos().ifPresent(left -> headers.set(MicroHeaders.TIMEOUT, Long.toString(left)));
         var argument = call.argument();
         var message = shape == null ? argument.json() : format.message(shape.request(), argument);
         var sent = inEnvelope(format, call.procedure(), message);
-        var answer = send(call, headers, format.contentType(), sent);
-        var error = answer.headers().get(MicroHeaders.ERROR);
+        var response = send(call, headers, format.contentType(), sent);
+        var error = response.headers().get(MicroHeaders.ERROR);
         if (error != null && !error.isEmpty()) {
-            var told = MicroError.parse(CallMetadata.decoded(error));
-            return new Outcome.Failed(answer.headers(), told.fault(answer.body()));
+            var microError = MicroError.parse(CallMetadata.decoded(error));
+            return new Outcome.Failed(response.headers(), microError.fault(response.body()));
         }
         return new Outcome.Done(
-                answer.headers(),
+                response.headers(),
                 shape == null
-                        ? Value.json(answer.body())
-                        : value(call, answer, format, shape.response()));
+                        ? Value.json(response.body())
+                        : value(call, response, format, shape.response()));
     }
 
     private static boolean hasEnvelope(MessageForm form) {
-        return BsonEnvelope.isFor(form) || PackEnvelope.isFor(form);
+        return BsonEnvelope.isFor(form) || MessagePackEnvelope.isFor(form);
     }
 
     private static byte[] inEnvelope(MessageForm form, String procedure, byte[] message) {
         if (BsonEnvelope.isFor(form)) {
             return BsonEnvelope.request(procedure, message);
         }
-        return PackEnvelope.isFor(form) ? PackEnvelope.request(procedure, message) : message;
+        return MessagePackEnvelope.isFor(form)
+                ? MessagePackEnvelope.request(procedure, message)
+                : message;
     }
 
     private NodeMessages.Received send(
             NodeCall call, HeaderList headers, String type, byte[] message) {
         if (node.isHttp()) {
             headers.set(MicroHeaders.STREAM, String.valueOf(headers.get(MicroHeaders.ID)));
-            var answer = call.post("/", headers, type, message);
-            return new NodeMessages.Received(answer.headers(), answer.content());
+            var response = call.post("/", headers, type, message);
+            return new NodeMessages.Received(response.headers(), response.content());
         }
-        var answer = call.send(MicroMessage.of(headers, type, message));
-        return new NodeMessages.Received(MicroMessage.headers(answer), answer.body());
+        var response = call.send(MicroMessage.of(headers, type, message));
+        return new NodeMessages.Received(MicroMessage.headers(response), response.body());
     }
 
     /** A node that lacks the encoding reports that only as a plain-text body. */
     private static Value value(
             NodeCall call,
-            NodeMessages.Received answer,
+            NodeMessages.Received response,
             MessageForm format,
             io.doudou.codec.MessageShape shape) {
-        var type = answer.headers().get("Content-Type");
+        var type = response.headers().get("Content-Type");
         if (type != null && type.startsWith("text/plain")) {
-            var text = new String(answer.body(), StandardCharsets.UTF_8);
+            var text = new String(response.body(), StandardCharsets.UTF_8);
             throw new Malformed(call.label() + ": " + text);
         }
         var message =
-                BsonEnvelope.of(format.contentType(), answer.body())
+                BsonEnvelope.of(format.contentType(), response.body())
                         .map(BsonEnvelope::message)
-                        .or(() -> PackEnvelope.answer(format, answer.body()))
-                        .orElseGet(answer::body);
+                        .or(() -> MessagePackEnvelope.unwrapResponse(format, response.body()))
+                        .orElseGet(response::body);
         return format.unframedValue(shape, message);
     }
 
@@ -152,7 +154,7 @@ final class MicroClient implements Protocol.Client {
         }
         return call.isReceiving()
                 ? new Outcome.Streaming(HeaderList.of(), stream)
-                : onlyOne(stream);
+                : singleResponse(stream);
     }
 
     private NodeMessages messages(NodeCall call, HeaderList headers, MessageForm format) {
@@ -164,10 +166,11 @@ final class MicroClient implements Protocol.Client {
     }
 
     /** The single response to a client stream. */
-    private static Outcome onlyOne(NodeStream stream) {
+    private static Outcome singleResponse(NodeStream stream) {
         try (stream) {
             var json = stream.next();
-            return new Outcome.Done(HeaderList.of(), Value.json(json == null ? NOTHING : json));
+            return new Outcome.Done(
+                    HeaderList.of(), Value.json(json == null ? EMPTY_OBJECT : json));
         } catch (Fault refusal) {
             return new Outcome.Failed(HeaderList.of(), refusal);
         }

@@ -15,12 +15,12 @@ final class MicroMessage {
 
     /** Creates a message with these headers; of a repeated one, the first value is kept. */
     static Message of(HeaderList headers, String contentType, byte[] body) {
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        var headerMap = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         for (int i = 0; i < headers.count(); i++) {
-            fields.putIfAbsent(headers.name(i), CallMetadata.decoded(headers.value(i)));
+            headerMap.putIfAbsent(headers.name(i), CallMetadata.decoded(headers.value(i)));
         }
-        fields.put(CONTENT_TYPE, contentType);
-        return Message.of(fields, body);
+        headerMap.put(CONTENT_TYPE, contentType);
+        return Message.of(headerMap, body);
     }
 
     static HeaderList headers(Message message) {

@@ -44,7 +44,7 @@ final class MicroServer implements Protocol.Server {
                         && hasProcedures
                         && head.method().equals("POST")
                         && !isGrpc(head)
-                        && (!hasRoute || CallForm.isCertain(head.headers()))
+                        && (!hasRoute || CallForm.isDefinitelyRpc(head.headers()))
                 ? Protocol.Admission.WHOLE
                 : null;
     }
@@ -71,7 +71,7 @@ final class MicroServer implements Protocol.Server {
         var headers = request.head().headers();
         var opening = request.head().isHttp2() ? null : opening(headers, request.content());
         return opening == null
-                ? calls.answer(headers, request.content(), request.scheme(), request::call)
+                ? calls.handle(headers, request.content(), request.scheme(), request::call)
                 : new Reply.TakingOver(new HttpStream(calls, streams, opening, messageBytesMax));
     }
 
@@ -86,7 +86,7 @@ final class MicroServer implements Protocol.Server {
             return null;
         }
         var form = CallForm.of(headers);
-        if (!(form.call(headers, content, calls.codecs()) instanceof CallForm.Called called)) {
+        if (!(form.call(headers, content, calls.codecs()) instanceof CallForm.DecodedCall called)) {
             return null;
         }
         var procedure = calls.procedure(called.procedure());
@@ -107,16 +107,16 @@ final class MicroServer implements Protocol.Server {
     public Reply refused(Head head, Outcome.Failed refusal) {
         var headers = head.headers();
         var form = CallForm.of(headers);
-        if (!CallForm.isCertain(headers)
+        if (!CallForm.isDefinitelyRpc(headers)
                 || MicroHeaders.isOwnJson(headers, "http")
                 || !(form.call(headers, OPENING, calls.codecs())
-                        instanceof CallForm.Called called)) {
+                        instanceof CallForm.DecodedCall called)) {
             return Reply.problem(refusal);
         }
         var procedure = calls.procedure(called.procedure());
         var service = procedure == null ? "" : procedure.service();
         var result = CallResult.failed(service, refusal.fault(), refusal.document());
-        var reply = form.answer(called, result);
+        var reply = form.encodeResponse(called, result);
         var id = refusal.headers().get(REQUEST_ID);
         if (id != null) {
             reply.headers().set(REQUEST_ID, id);

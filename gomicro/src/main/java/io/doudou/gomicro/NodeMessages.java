@@ -34,7 +34,7 @@ sealed interface NodeMessages extends AutoCloseable permits LinkMessages, Transp
      *
      * @return false if no probe is needed, because the transport itself signals the end
      */
-    boolean askForEnd() throws IOException;
+    boolean sendEndProbe() throws IOException;
 
     /**
      * Receives the next message; the last one has go-micro's end marker. Waits until the deadline

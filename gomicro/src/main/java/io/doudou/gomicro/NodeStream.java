@@ -24,7 +24,7 @@ final class NodeStream implements Source<byte[]> {
     private static final byte[] OPENING = {'{', '}'};
 
     /** The error of go-micro handlers that return the EOF from reading their input. */
-    private static final String READ_TO_END = "EOF";
+    private static final String EOF_ERROR = "EOF";
 
     /** The interface in {@link MicroHeaders#NO_PROCEDURE}, which refusals name. */
     private static final String REFUSED = MicroHeaders.NO_PROCEDURE.split("\\.", 2)[0];
@@ -33,9 +33,9 @@ final class NodeStream implements Source<byte[]> {
     private static final int REFUSALS = 2;
 
     /** The first and the longest interval between probes for the end of the stream. */
-    private static final long END_PAUSE_MILLIS = 20;
+    private static final long PROBE_INTERVAL_MILLIS = 20;
 
-    private static final long END_PAUSE_MILLIS_MAX = 5_000;
+    private static final long PROBE_INTERVAL_MILLIS_MAX = 5_000;
 
     private final NodeMessages messages;
     private final NodeCall call;
@@ -50,7 +50,7 @@ final class NodeStream implements Source<byte[]> {
     private volatile boolean isReceiveDone;
 
     /** The exception from the source of the values to send. */
-    private volatile @Nullable Throwable unsendable;
+    private volatile @Nullable Throwable sourceFailure;
 
     /**
      * Creates a stream that has sent nothing yet.
@@ -80,31 +80,31 @@ final class NodeStream implements Source<byte[]> {
                             .name("doudou-items")
                             .start(() -> scope.call(() -> pump(values)));
         } else {
-            say(call.argument().json());
+            sendValue(call.argument().json());
         }
     }
 
     /** Sends a value; false if the node accepts no more. */
-    private boolean say(byte[] json) throws IOException {
+    private boolean sendValue(byte[] json) throws IOException {
         return messages.send(shape == null ? json : form.fromJson(shape.request(), json));
     }
 
     private boolean pump(Source<byte[]> values) {
-        var isMade = true;
+        var isProducing = true;
         try (values) {
             for (var json = values.next(); json != null; json = values.next()) {
-                isMade = false;
-                if (!say(json)) {
+                isProducing = false;
+                if (!sendValue(json)) {
                     return false;
                 }
-                isMade = true;
+                isProducing = true;
             }
-            isMade = false;
+            isProducing = false;
             isSendDone = true;
             messages.sendEnd();
         } catch (IOException | RuntimeException | Error failure) {
             // The reader sees that the connection is closed.
-            unsendable = isMade ? failure : null;
+            sourceFailure = isProducing ? failure : null;
             messages.close();
             return false;
         }
@@ -114,11 +114,11 @@ final class NodeStream implements Source<byte[]> {
 
     private void awaitEnd() {
         try {
-            var pauseMillis = END_PAUSE_MILLIS;
+            var pauseMillis = PROBE_INTERVAL_MILLIS;
             do {
                 Thread.sleep(pauseMillis);
-                pauseMillis = Math.min(2 * pauseMillis, END_PAUSE_MILLIS_MAX);
-            } while (!isReceiveDone && messages.askForEnd());
+                pauseMillis = Math.min(2 * pauseMillis, PROBE_INTERVAL_MILLIS_MAX);
+            } while (!isReceiveDone && messages.sendEndProbe());
         } catch (InterruptedException | IOException over) {
             // The reader sees how the stream ended.
         }
@@ -144,7 +144,7 @@ final class NodeStream implements Source<byte[]> {
         if (error == null || error.isEmpty()) {
             return shape == null ? received.body() : form.toJson(shape.response(), received.body());
         }
-        if (error.equals(MicroHeaders.END_OF_STREAM) || (isSendDone && error.equals(READ_TO_END))) {
+        if (error.equals(MicroHeaders.END_OF_STREAM) || (isSendDone && error.equals(EOF_ERROR))) {
             isReceiveDone = true;
             return null;
         }
@@ -161,7 +161,7 @@ final class NodeStream implements Source<byte[]> {
         try {
             return messages.receive();
         } catch (ServiceException closed) {
-            var cause = unsendable;
+            var cause = sourceFailure;
             throw cause == null
                     ? closed
                     : new Cancelled(call.label() + ": the values to send failed", cause);

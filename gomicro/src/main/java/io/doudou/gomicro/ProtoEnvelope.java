@@ -32,9 +32,9 @@ record ProtoEnvelope(String procedure, long sequence, String error, byte[] messa
         if (in.hasRemaining()) {
             throw new Malformed("the proto-rpc envelope has more than two chunks");
         }
-        var head = new Head();
-        ProtoFields.read(envelope, head);
-        return new ProtoEnvelope(head.procedure, head.sequence, "", message);
+        var header = new EnvelopeHeader();
+        ProtoFields.read(envelope, header);
+        return new ProtoEnvelope(header.procedure, header.sequence, "", message);
     }
 
     private static byte[] chunk(ByteBuffer in) {
@@ -49,22 +49,22 @@ record ProtoEnvelope(String procedure, long sequence, String error, byte[] messa
 
     /** Encodes this as a response; texts are written even when they are empty. */
     byte[] response() {
-        var head =
+        var header =
                 new ProtoFields()
                         .bytes(PROCEDURE, procedure.getBytes(StandardCharsets.UTF_8))
                         .fixed64(SEQUENCE, sequence)
                         .bytes(ERROR, error.getBytes(StandardCharsets.UTF_8))
                         .toBytes();
-        return ByteBuffer.allocate(2 * Integer.BYTES + head.length + message.length)
-                .putInt(head.length)
-                .put(head)
+        return ByteBuffer.allocate(2 * Integer.BYTES + header.length + message.length)
+                .putInt(header.length)
+                .put(header)
                 .putInt(message.length)
                 .put(message)
                 .array();
     }
 
     /** Collects the fields of a request's envelope. */
-    private static final class Head implements ProtoFields.Receiver {
+    private static final class EnvelopeHeader implements ProtoFields.Receiver {
 
         private String procedure = "";
         private long sequence;

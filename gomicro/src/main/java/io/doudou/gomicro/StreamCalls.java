@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamCalls {
 
-    private static final byte[] NOTHING = {'{', '}'};
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final MicroCalls calls;
 
@@ -28,7 +28,7 @@ final class StreamCalls {
     }
 
     /** The start of a stream: the outcome of its call, or an error that ends it at once. */
-    record Begun(CallResult refusal, @Nullable Outcome outcome) {}
+    record StreamStart(CallResult refusal, @Nullable Outcome outcome) {}
 
     /**
      * Makes the call that a message opens.
@@ -36,47 +36,47 @@ final class StreamCalls {
      * @param call without an argument
      * @param values the values that the caller streams
      */
-    Begun begin(HeaderList opening, Call call, Source<byte[]> values) throws Exception {
-        return switch (CallForm.of(opening).call(opening, NOTHING, calls.codecs())) {
-            case CallForm.Called called -> begin(opening, called, call, values);
+    StreamStart begin(HeaderList opening, Call call, Source<byte[]> values) throws Exception {
+        return switch (CallForm.of(opening).call(opening, EMPTY_OBJECT, calls.codecs())) {
+            case CallForm.DecodedCall called -> begin(opening, called, call, values);
             case CallForm.Refused refused -> refused(refused);
         };
     }
 
-    private static Begun refused(CallForm.Refused refused) {
-        var error = refused.answer().headers().get(MicroHeaders.ERROR);
+    private static StreamStart refused(CallForm.Refused refused) {
+        var error = refused.response().headers().get(MicroHeaders.ERROR);
         var text = error == null ? "" : CallMetadata.decoded(error);
-        return new Begun(new CallResult(text, refused.answer().content()), null);
+        return new StreamStart(new CallResult(text, refused.response().content()), null);
     }
 
-    private Begun begin(
-            HeaderList opening, CallForm.Called called, Call call, Source<byte[]> values)
+    private StreamStart begin(
+            HeaderList opening, CallForm.DecodedCall called, Call call, Source<byte[]> values)
             throws Exception {
         var procedure = calls.procedure(called.procedure());
         if (procedure == null) {
-            return new Begun(CallResult.failed(calls.unknown(called.procedure())), null);
+            return new StreamStart(CallResult.failed(calls.unknown(called.procedure())), null);
         }
         // Only JSON can be decoded without descriptors.
         if (!called.form().isJson() && procedure.shape().isEmpty()) {
             return refused(CallForm.unsupported(called.form().contentType()));
         }
         try {
-            var made = call.with(CallMetadata.of(opening));
-            var outcome = procedure.call(argued(procedure, made, values));
-            return new Begun(CallResult.done(NOTHING), outcome);
+            var withMetadata = call.with(CallMetadata.of(opening));
+            var outcome = procedure.call(withArgument(procedure, withMetadata, values));
+            return new StreamStart(CallResult.done(EMPTY_OBJECT), outcome);
         } catch (Fault refusal) {
-            return new Begun(CallResult.failed(procedure.service(), refusal), null);
+            return new StreamStart(CallResult.failed(procedure.service(), refusal), null);
         }
     }
 
-    private static Call argued(Procedure procedure, Call call, Source<byte[]> values) {
+    private static Call withArgument(Procedure procedure, Call call, Source<byte[]> values) {
         if (procedure.takesStream()) {
             return call.with(values);
         }
         // Closed after the first value: further ones are not needed.
         try (values) {
             var first = values.next();
-            return call.with(Value.json(first == null ? NOTHING : first));
+            return call.with(Value.json(first == null ? EMPTY_OBJECT : first));
         }
     }
 }

@@ -21,7 +21,7 @@ record TransportCalls(MicroCalls calls, StreamCalls streams, String transport)
     @Override
     public Message answer(Message call) throws Exception {
         var headers = MicroMessage.headers(call);
-        var reply = calls.answer(headers, call.body(), transport, value -> call(headers, value));
+        var reply = calls.handle(headers, call.body(), transport, value -> call(headers, value));
         var type = reply.headers().get("Content-Type");
         return MicroMessage.of(reply.headers(), type == null ? "" : type, reply.content());
     }

@@ -12,15 +12,15 @@ final class TransportMessages implements NodeMessages {
             new Received(
                     HeaderList.of(MicroHeaders.ERROR, MicroHeaders.END_OF_STREAM), new byte[0]);
 
-    private final String what;
+    private final String label;
     private final Conversation node;
     private volatile boolean isEnded;
 
     /**
-     * @param what the prefix of error messages: {@code Watch of shop at doudou.17}
+     * @param label the prefix of error messages: {@code Watch of shop at doudou.17}
      */
-    TransportMessages(String what, Conversation node) {
-        this.what = what;
+    TransportMessages(String label, Conversation node) {
+        this.label = label;
         this.node = node;
     }
 
@@ -40,7 +40,7 @@ final class TransportMessages implements NodeMessages {
     }
 
     @Override
-    public boolean askForEnd() {
+    public boolean sendEndProbe() {
         return false;
     }
 
@@ -53,7 +53,7 @@ final class TransportMessages implements NodeMessages {
                     : new Received(MicroMessage.headers(message), message.body());
         } catch (IllegalStateException failure) {
             throw isEnded
-                    ? new Unknown(what + ": the stream was ended on this side", failure)
+                    ? new Unknown(label + ": the stream was ended on this side", failure)
                     : failure;
         }
     }

@@ -17,37 +17,37 @@ import java.util.Map;
 /** One streamed call over a bidirectional stream of a transport. Not thread-safe. */
 final class TransportStream {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final TransportCalls calls;
     private final HeaderList opening;
     private final Conversation caller;
 
     // Null: the messages are bare JSON.
-    private final @Nullable CalledStream form;
+    private final @Nullable StreamMessageCodec codec;
 
     TransportStream(TransportCalls calls, Message opening, Conversation caller) {
         this.calls = calls;
         this.opening = MicroMessage.headers(opening);
         this.caller = caller;
-        this.form = calls.calls().stream(this.opening, calls.transport()).orElse(null);
+        this.codec = calls.calls().stream(this.opening, calls.transport()).orElse(null);
     }
 
     /** Handles the call until it ends. */
     void run() throws Exception {
-        var call = calls.call(opening, Value.json(NOTHING));
-        var begun = calls.streams().begin(opening, call, new CallerValues());
+        var call = calls.call(opening, Value.json(EMPTY));
+        var started = calls.streams().begin(opening, call, new CallerValues());
         if (Thread.currentThread().isInterrupted()) {
-            if (begun.outcome() instanceof Outcome.Streaming unread) {
+            if (started.outcome() instanceof Outcome.Streaming unread) {
                 unread.values().close();
             }
             fail(stopping());
             return;
         }
         try {
-            switch (begun.outcome()) {
-                case null -> last(begun.refusal().error(), begun.refusal().content());
-                case Outcome.Done done -> say(done.value().json());
+            switch (started.outcome()) {
+                case null -> sendError(started.refusal().error(), started.refusal().content());
+                case Outcome.Done done -> sendValue(done.value().json());
                 case Outcome.Streaming streaming -> sendAll(streaming.values());
                 case Outcome.Failed failed -> fail(failed.fault());
             }
@@ -59,7 +59,7 @@ final class TransportStream {
     private void sendAll(Source<byte[]> values) {
         try (values) {
             for (var json = values.next(); json != null; json = values.next()) {
-                if (!say(json)) {
+                if (!sendValue(json)) {
                     return;
                 }
             }
@@ -67,8 +67,8 @@ final class TransportStream {
     }
 
     /** Sends a value; false if the caller accepts no more. */
-    private boolean say(byte[] json) {
-        var body = form == null ? json : form.result(json);
+    private boolean sendValue(byte[] json) {
+        var body = codec == null ? json : codec.result(json);
         if (body.length > Message.BODY_BYTES_MAX) {
             throw new Fault(
                     413,
@@ -82,7 +82,7 @@ final class TransportStream {
     private void fail(Fault failure) {
         var fault = Thread.interrupted() ? stopping() : failure;
         var service = MicroHeaders.get(opening, MicroHeaders.SERVICE);
-        last(
+        sendError(
                 MicroError.of(service == null ? "" : service, fault).json(),
                 new ProblemDocument(fault, "/", "").json());
     }
@@ -92,8 +92,8 @@ final class TransportStream {
     }
 
     /** Doudou clients read the whole fault in the body. */
-    private void last(String error, byte[] problem) {
-        var body = form == null ? problem : form.error(error, problem);
+    private void sendError(String error, byte[] problem) {
+        var body = codec == null ? problem : codec.error(error, problem);
         caller.send(Message.of(Map.of(MicroHeaders.ERROR, error), body));
     }
 
@@ -113,7 +113,7 @@ final class TransportStream {
             if (!error.isEmpty()) {
                 throw new Fault(400, "stream.failed", "The caller gave up: " + error);
             }
-            return form == null ? next.body() : form.opened(next.body());
+            return codec == null ? next.body() : codec.decode(next.body());
         }
 
         @Override

@@ -1,7 +1,7 @@
 /**
  * The remote procedure calls of go-micro, over HTTP/1.1 and over transports.
  *
- * <p>Sees {@code protobuf}. Begin with {@link io.doudou.gomicro.MicroPlugin}, then {@code
+ * <p>Uses {@code protobuf}. Begin with {@link io.doudou.gomicro.MicroPlugin}, then {@code
  * MicroCalls}; {@code CallForm} has the forms in which programs of all releases write calls.
  */
 @NullMarked

@@ -28,13 +28,13 @@ class TransportStreamTest {
     void theStreamOfAMethodThatWasInterruptedIsClosed() {
         var procedure = new Interrupted(Source.of(List.of()));
         var calls = new MicroCalls(serving(procedure));
-        var answerer = new TransportCalls(calls, new StreamCalls(calls), "memory");
+        var handler = new TransportCalls(calls, new StreamCalls(calls), "memory");
         var opening =
                 Message.of("")
                         .with(MicroHeaders.ENDPOINT, procedure.name())
                         .with(Message.CONTENT_TYPE, "application/json");
         try (var transport = Transport.inMemory(Ticker.system());
-                var node = transport.listen("", answerer);
+                var node = transport.listen("", handler);
                 var stream = transport.open(node.address(), opening, Duration.ofMinutes(1))) {
             stream.receive();
         }

@@ -82,7 +82,7 @@ final class AcceptedConnection implements Connection {
 
     private void complete(StreamMessage message, long nowNanos) throws IOException {
         heldBytes = 0;
-        answer(connections.received(from, message), nowNanos);
+        respond(connections.received(from, message), nowNanos);
     }
 
     private void refuse(Refusal why, long nowNanos) throws IOException {
@@ -93,10 +93,10 @@ final class AcceptedConnection implements Connection {
         }
         heldBytes = 0;
         connections.refused(from, why);
-        answer(why.reply().map(reply -> (StreamMessage) reply), nowNanos);
+        respond(why.reply().map(reply -> (StreamMessage) reply), nowNanos);
     }
 
-    private void answer(Optional<StreamMessage> message, long nowNanos) throws IOException {
+    private void respond(Optional<StreamMessage> message, long nowNanos) throws IOException {
         if (message.isEmpty()) {
             connections.end(this);
             return;
@@ -109,7 +109,7 @@ final class AcceptedConnection implements Connection {
 
     private void write(long nowNanos) throws IOException {
         if (!pipe.flush()) {
-            pipe.awaits(SelectionKey.OP_WRITE);
+            pipe.interestOps(SelectionKey.OP_WRITE);
             return;
         }
         // Closing now would reset the connection, and so lose the response, if unread bytes have
@@ -117,7 +117,7 @@ final class AcceptedConnection implements Connection {
         phase = Phase.DRAINING;
         deadlineNanos = nowNanos + DRAIN_NANOS;
         pipe.endOutput();
-        pipe.awaits(SelectionKey.OP_READ);
+        pipe.interestOps(SelectionKey.OP_READ);
     }
 
     private void drain() throws IOException {
@@ -141,7 +141,7 @@ final class AcceptedConnection implements Connection {
     }
 
     @Override
-    public void broke(IOException why, long nowNanos) {
+    public void onFailure(IOException why, long nowNanos) {
         if (phase == Phase.DRAINING) {
             connections.end(this);
         } else {

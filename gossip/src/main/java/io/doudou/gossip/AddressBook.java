@@ -64,27 +64,27 @@ final class AddressBook {
      * Passes the socket address to the callback: at once if it is numeric, else once it is
      * resolved.
      *
-     * @param lost runs instead when the name does not resolve
+     * @param onUnresolved runs instead when the name does not resolve
      */
-    void find(Address to, Consumer<InetSocketAddress> then, Runnable lost) {
+    void find(Address to, Consumer<InetSocketAddress> callback, Runnable onUnresolved) {
         var literal = literal(to);
         if (literal != null) {
-            then.accept(literal);
+            callback.accept(literal);
         } else if (dialect.isValid(to.host())) {
-            findByName(dialect.text(to.host()), to.port(), then, lost);
+            findByName(dialect.text(to.host()), to.port(), callback, onUnresolved);
         } else {
-            lost.run();
+            onUnresolved.run();
         }
     }
 
     private void findByName(
-            String name, int port, Consumer<InetSocketAddress> then, Runnable lost) {
+            String name, int port, Consumer<InetSocketAddress> callback, Runnable onUnresolved) {
         var queue = waiting.computeIfAbsent(name, key -> new ArrayList<>());
         if (queue.size() >= WAITING_MAX) {
-            lost.run();
+            onUnresolved.run();
             return;
         }
-        queue.add(addresses -> hand(addresses, port, then, lost));
+        queue.add(addresses -> deliver(addresses, port, callback, onUnresolved));
         if (queue.size() == 1) {
             resolver.resolve(name, addresses -> resolved(name, addresses));
         }
@@ -93,19 +93,19 @@ final class AddressBook {
     private void resolved(String name, List<InetAddress> addresses) {
         var queue = waiting.remove(name);
         if (queue != null) {
-            queue.forEach(then -> then.accept(addresses));
+            queue.forEach(callback -> callback.accept(addresses));
         }
     }
 
-    private static void hand(
+    private static void deliver(
             List<InetAddress> addresses,
             int port,
-            Consumer<InetSocketAddress> then,
-            Runnable lost) {
+            Consumer<InetSocketAddress> callback,
+            Runnable onUnresolved) {
         if (addresses.isEmpty()) {
-            lost.run();
+            onUnresolved.run();
         } else {
-            then.accept(new InetSocketAddress(addresses.getFirst(), port));
+            callback.accept(new InetSocketAddress(addresses.getFirst(), port));
         }
     }
 

@@ -17,7 +17,7 @@ interface Admission {
     Optional<String> refusal(Alive alive);
 
     /** Whether members of these versions can communicate. */
-    boolean understands(Versions theirs, Versions ours);
+    boolean isCompatible(Versions theirs, Versions ours);
 
     /** The default rules. */
     static Admission strict(Setup setup) {
@@ -51,11 +51,11 @@ interface Admission {
             if (!alive.versions().isValid()) {
                 return Optional.of("its versions are " + alive.versions());
             }
-            return place(alive);
+            return addressRefusal(alive);
         }
 
         @Override
-        public boolean understands(Versions theirs, Versions ours) {
+        public boolean isCompatible(Versions theirs, Versions ours) {
             return within(theirs.protocol(), ours.protocolMin(), ours.protocolMax())
                     && within(ours.protocol(), theirs.protocolMin(), theirs.protocolMax())
                     && within(theirs.delegate(), ours.delegateMin(), ours.delegateMax())
@@ -66,7 +66,7 @@ interface Admission {
             return min <= value && value <= max;
         }
 
-        private Optional<String> place(Alive alive) {
+        private Optional<String> addressRefusal(Alive alive) {
             var host = alive.address().host();
             if (!dialect.isValid(host)) {
                 return Optional.of("its host is not valid in the dialect " + dialect);

@@ -79,13 +79,13 @@ final class BroadcastQueue {
     int take(int freeBytes, int overheadBytes, int transmitLimit, List<byte[]> packet) {
         int free = freeBytes;
         int count = 0;
-        int place = ranking.fitting(0, free - overheadBytes);
-        while (place < ranking.size() && packet.size() < partsMax) {
-            var item = item(place);
+        int index = ranking.fitting(0, free - overheadBytes);
+        while (index < ranking.size() && packet.size() < partsMax) {
+            var item = item(index);
             free -= item.length() + overheadBytes;
             packet.add(item.message);
-            taken[count++] = place;
-            place = ranking.fitting(place + 1, free - overheadBytes);
+            taken[count++] = index;
+            index = ranking.fitting(index + 1, free - overheadBytes);
         }
         // Backwards, so that earlier positions stay valid.
         while (count > 0) {
@@ -109,24 +109,24 @@ final class BroadcastQueue {
         return ranking.size() == 0;
     }
 
-    private void sent(int place, int transmitLimit) {
-        if (item(place).transmits() + 1 >= transmitLimit) {
-            finish(place);
+    private void sent(int index, int transmitLimit) {
+        if (item(index).transmits() + 1 >= transmitLimit) {
+            finish(index);
         } else {
-            ranking.demote(place);
+            ranking.demote(index);
         }
     }
 
-    private void finish(int place) {
-        var item = item(place);
-        ranking.remove(place);
+    private void finish(int index) {
+        var item = item(index);
+        ranking.remove(index);
         if (item.name != null) {
             named.remove(item.name, item);
         }
         item.finished.run();
     }
 
-    private Item item(int place) {
-        return (Item) ranking.get(place);
+    private Item item(int index) {
+        return (Item) ranking.get(index);
     }
 }

@@ -52,7 +52,7 @@ public final class Cluster implements AutoCloseable {
     private final MemberDriver driver;
     private final Workers workers;
     private final Worker worker;
-    private boolean isLeft;
+    private boolean hasLeft;
 
     Cluster(
             ClusterConfig config,
@@ -74,7 +74,7 @@ public final class Cluster implements AutoCloseable {
 
     /** This node, as others see it. */
     public Member self() {
-        return ask(Membership::self);
+        return query(Membership::self);
     }
 
     /** The advertised host, as configured or detected. */
@@ -113,13 +113,13 @@ public final class Cluster implements AutoCloseable {
     /**
      * Waits until a join succeeded or all seeds have failed once; returns whether one succeeded.
      */
-    boolean awaitTried(Duration patience) {
-        return await(driver.seedJoiner().tried(), patience).orElse(false);
+    boolean awaitTried(Duration timeout) {
+        return await(driver.seedJoiner().tried(), timeout).orElse(false);
     }
 
     /** Waits until a join succeeded; returns false on timeout. */
-    public boolean awaitJoined(Duration patience) {
-        return await(driver.seedJoiner().joined(), patience).orElse(false);
+    public boolean awaitJoined(Duration timeout) {
+        return await(driver.seedJoiner().joined(), timeout).orElse(false);
     }
 
     /**
@@ -154,8 +154,8 @@ public final class Cluster implements AutoCloseable {
 
     /** Pings a member; returns the round-trip time, or empty on timeout or for an unknown name. */
     public Optional<Duration> ping(String member) {
-        var answer = call(() -> driver.ping(member));
-        return await(answer, PING_TIMEOUT).filter(nanos -> nanos >= 0).map(Duration::ofNanos);
+        var result = call(() -> driver.ping(member));
+        return await(result, PING_TIMEOUT).filter(nanos -> nanos >= 0).map(Duration::ofNanos);
     }
 
     /** The encryption keys, which may be changed at any time; none in an unencrypted cluster. */
@@ -179,10 +179,10 @@ public final class Cluster implements AutoCloseable {
      * it is closed. A second call does nothing.
      */
     public synchronized void leave() {
-        if (isLeft) {
+        if (hasLeft) {
             return;
         }
-        isLeft = true;
+        hasLeft = true;
         var others =
                 members().stream()
                         .anyMatch(one -> one.isPresent() && !one.name().equals(driver.name()));
@@ -195,9 +195,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Rejoins after {@link #leave}; otherwise it does nothing. */
     public synchronized void rejoin() {
-        if (isLeft) {
+        if (hasLeft) {
             act(driver::rejoin);
-            isLeft = false;
+            hasLeft = false;
         }
     }
 
@@ -241,8 +241,8 @@ public final class Cluster implements AutoCloseable {
         call(Executors.callable(action));
     }
 
-    private <T> T ask(Function<Membership, T> question) {
-        return call(() -> question.apply(driver.membership()));
+    private <T> T query(Function<Membership, T> query) {
+        return call(() -> query.apply(driver.membership()));
     }
 
     /** Runs a task on the event loop, and waits for it. */
@@ -271,9 +271,9 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private static <T> Optional<T> await(Future<T> future, Duration patience) {
+    private static <T> Optional<T> await(Future<T> future, Duration timeout) {
         try {
-            return Optional.of(future.get(patience.toNanos(), TimeUnit.NANOSECONDS));
+            return Optional.of(future.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();

@@ -22,7 +22,7 @@ public final class ClusterBuilder {
     private Bytes meta = Bytes.EMPTY;
     private ClusterApplication application = ClusterApplication.NONE;
     private Ticker ticker = Ticker.system();
-    private Resolver.@Nullable Names names;
+    private Resolver.@Nullable NameLookup names;
 
     ClusterBuilder(Settings settings) {
         this.settings = settings;
@@ -47,7 +47,7 @@ public final class ClusterBuilder {
     }
 
     /** Sets the resolver for the host names of seeds and members; the default is the system's. */
-    ClusterBuilder names(Resolver.Names names) {
+    ClusterBuilder names(Resolver.NameLookup names) {
         this.names = names;
         return this;
     }
@@ -96,15 +96,16 @@ public final class ClusterBuilder {
     private Cluster start(ClusterConfig config, ClusterLoop loop, Sockets sockets) {
         var secure = new SecureRandom();
         RandomGenerator random = new SplittableRandom(secure.nextLong());
-        var known = names == null ? Resolver.ofSystem(config.prefersIp4()) : names;
+        var nameLookup = names == null ? Resolver.ofSystem(config.prefersIp4()) : names;
         var workers = new Workers(ticker);
-        var parts = new MemberDriver.Parts(loop, sockets, workers, known, ticker, random, secure);
+        var parts =
+                new MemberDriver.Parts(loop, sockets, workers, nameLookup, ticker, random, secure);
         var driver = new MemberDriver(config, application, meta, parts);
         var first = seeds(config);
         var started =
                 CompletableFuture.runAsync(
                         () -> {
-                            driver.log().info(hello(config, sockets));
+                            driver.log().info(startupMessage(config, sockets));
                             driver.start(first);
                         },
                         loop);
@@ -126,12 +127,12 @@ public final class ClusterBuilder {
 
     private static Seeds seeds(ClusterConfig config) {
         var all = new ArrayList<>(config.seeds().list());
-        config.memory().ifPresent(file -> all.addAll(MemberMemory.read(file).list()));
+        config.memberFile().ifPresent(file -> all.addAll(MemberFile.read(file).list()));
         return new Seeds(all);
     }
 
     /** The first log line: name, address and encryption of this member. */
-    private static String hello(ClusterConfig config, Sockets sockets) {
+    private static String startupMessage(ClusterConfig config, Sockets sockets) {
         var trust =
                 config.isOpen()
                         ? "the cluster is OPEN: without a key (GDD_MEM_KEY) any host that reaches"

@@ -228,13 +228,13 @@ final class ClusterConfig {
         return settings.get(GossipOptions.LEAVE_TIMEOUT);
     }
 
-    Optional<Path> memory() {
+    Optional<Path> memberFile() {
         var path = settings.get(GossipOptions.MEMORY);
         return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path));
     }
 
     /** Whether the dialect is adopted from the first member that is contacted. */
-    boolean isDialectOpen() {
+    boolean isDialectAuto() {
         return settings.get(GossipOptions.DIALECT) == DialectChoice.AUTO;
     }
 
@@ -259,7 +259,7 @@ final class ClusterConfig {
     }
 
     /** Whether the advertised host can be written in a dialect. */
-    boolean speaks(Dialect dialect) {
+    boolean supports(Dialect dialect) {
         return dialect == Dialect.GO_DOUDOU || address.isPresent();
     }
 

@@ -31,15 +31,15 @@ final class ClusterLog {
         this.secondNanos = ticker.nanos();
     }
 
-    void info(String sentence) {
-        LOG.log(Level.INFO, "{0}: {1}", name, sentence);
+    void info(String message) {
+        LOG.log(Level.INFO, "{0}: {1}", name, message);
     }
 
     /**
      * Logs a membership change. At most {@link #CHANGES_PER_SECOND} are logged each second; the
      * number of the others is logged with the first change of a later second.
      */
-    void change(String sentence) {
+    void change(String message) {
         if (ticker.nanos() - secondNanos >= SECOND_NANOS) {
             if (changes > CHANGES_PER_SECOND) {
                 info("and %d more changes of members".formatted(changes - CHANGES_PER_SECOND));
@@ -48,16 +48,16 @@ final class ClusterLog {
             changes = 0;
         }
         if (++changes <= CHANGES_PER_SECOND) {
-            info(sentence);
+            info(message);
         }
     }
 
-    void debug(String sentence) {
-        LOG.log(Level.DEBUG, "{0}: {1}", name, sentence);
+    void debug(String message) {
+        LOG.log(Level.DEBUG, "{0}: {1}", name, message);
     }
 
-    void warn(String sentence) {
-        LOG.log(Level.WARNING, "{0}: {1}", name, sentence);
+    void warn(String message) {
+        LOG.log(Level.WARNING, "{0}: {1}", name, message);
     }
 
     /**
@@ -65,9 +65,9 @@ final class ClusterLog {
      *
      * @param kind the key by which repeats are recognized: the type of the warning and its source
      */
-    void warnOnce(String kind, String sentence) {
+    void warnOnce(String kind, String message) {
         if (isNew(kind)) {
-            warn(sentence);
+            warn(message);
         }
     }
 
@@ -85,8 +85,10 @@ final class ClusterLog {
 
     /** Logs an unexpected exception with its stack trace, at most once a minute for each origin. */
     void defect(Throwable defect) {
-        var place = defect.getStackTrace();
-        if (isNew("defect " + (place.length == 0 ? defect.getClass().getName() : place[0]))) {
+        var stackTrace = defect.getStackTrace();
+        if (isNew(
+                "defect "
+                        + (stackTrace.length == 0 ? defect.getClass().getName() : stackTrace[0]))) {
             LOG.log(Level.ERROR, name + ": failed unexpectedly, and continues", defect);
         }
     }

@@ -40,7 +40,7 @@ final class ClusterLoop implements Executor {
     private final Selector selector;
     private final Ticker ticker;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean wakes = new AtomicBoolean();
+    private final AtomicBoolean wakeupPending = new AtomicBoolean();
     private final ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
 
     /** The buffer for the current datagram; it grows to the longest one so far. */
@@ -78,7 +78,7 @@ final class ClusterLoop implements Executor {
         if (hasEnded && tasks.remove(task)) {
             throw new RejectedExecutionException("the member is closed");
         }
-        if (wakes.compareAndSet(false, true)) {
+        if (wakeupPending.compareAndSet(false, true)) {
             selector.wakeup();
         }
     }
@@ -107,7 +107,7 @@ final class ClusterLoop implements Executor {
         }
         selector.selectedKeys().clear();
         guarded(driver, () -> driver.wake(ticker.nanos()));
-        guarded(driver, driver::turnEnds);
+        guarded(driver, driver::afterTurn);
         if (!sockets.areOpen()) {
             throw new IOException("the system closed the sockets: this member receives nothing");
         }
@@ -123,7 +123,7 @@ final class ClusterLoop implements Executor {
     }
 
     private void runTasks(MemberDriver driver) {
-        wakes.set(false);
+        wakeupPending.set(false);
         // Only the tasks queued so far, so that tasks which add tasks cannot starve the sockets.
         for (var left = tasks.size(); left > 0; left--) {
             var task = tasks.poll();

@@ -56,27 +56,27 @@ public final class ClusterProbe {
     private static final long UNSIGNED = 0xFFFF_FFFFL;
 
     private final Envelope envelope;
-    private final Duration patience;
-    private final RandomGenerator chance;
+    private final Duration timeout;
+    private final RandomGenerator random;
     private final Ticker ticker;
 
     /**
      * @param envelope label and keys of the cluster
-     * @param patience the timeout for connecting, and again for the response
-     * @param chance random numbers for encryption nonces and for pings
+     * @param timeout the timeout for connecting, and again for the response
+     * @param random random numbers for encryption nonces and for pings
      */
     public ClusterProbe(
-            Envelope envelope, Duration patience, RandomGenerator chance, Ticker ticker) {
+            Envelope envelope, Duration timeout, RandomGenerator random, Ticker ticker) {
         this.envelope = envelope;
-        this.patience = patience;
-        this.chance = chance;
+        this.timeout = timeout;
+        this.random = random;
         this.ticker = ticker;
     }
 
     /** Fetches a member's whole list, including the dead and departed members that it remembers. */
     public ProbeAnswer<PushPull> table(String host, int port) {
-        var question = new PushPull(false, List.of(), Bytes.NIL);
-        return ask(host, port, question, PushPull.class);
+        var request = new PushPull(false, List.of(), Bytes.NIL);
+        return query(host, port, request, PushPull.class);
     }
 
     /**
@@ -85,7 +85,7 @@ public final class ClusterProbe {
      * @param name of the member; empty for any at this address
      */
     public ProbeAnswer<Ack> pingOverTcp(String host, int port, String name) {
-        return ask(host, port, new Ping(number(), name, Source.NONE), Ack.class);
+        return query(host, port, new Ping(nextSequence(), name, Source.NONE), Ack.class);
     }
 
     /**
@@ -100,18 +100,18 @@ public final class ClusterProbe {
         }
         try (var socket = new DatagramSocket()) {
             socket.connect(address);
-            return ping(socket, new Ping(number(), name, Source.NONE));
+            return ping(socket, new Ping(nextSequence(), name, Source.NONE));
         } catch (PortUnreachableException | ConnectException refused) {
             return new NobodyThere<>();
         } catch (SocketTimeoutException late) {
-            return new NothingCame<>(patience);
+            return new NothingCame<>(timeout);
         } catch (IOException broken) {
             return new OutOfReach<>(String.valueOf(broken.getMessage()));
         }
     }
 
     private ProbeAnswer<Ack> ping(DatagramSocket socket, Ping ping) throws IOException {
-        var codec = new PacketCodec(envelope, WireLimits.STANDARD, chance);
+        var codec = new PacketCodec(envelope, WireLimits.STANDARD, random);
         var sealed = codec.seal(ping, Checksum.LEFT_OUT);
         var beganNanos = ticker.nanos();
         socket.send(new DatagramPacket(sealed, sealed.length));
@@ -123,24 +123,24 @@ public final class ClusterProbe {
             socket.receive(packet);
             var took = Duration.ofNanos(ticker.nanos() - beganNanos);
             codec.open(buffer, packet.getOffset(), packet.getLength(), inbox);
-            var answer = inbox.answer(took);
-            if (answer.isPresent()) {
-                return answer.get();
+            var result = inbox.result(took);
+            if (result.isPresent()) {
+                return result.get();
             }
         }
     }
 
-    private <T extends StreamMessage> ProbeAnswer<T> ask(
-            String host, int port, StreamMessage question, Class<T> wanted) {
+    private <T extends StreamMessage> ProbeAnswer<T> query(
+            String host, int port, StreamMessage request, Class<T> responseType) {
         var address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
             return new HostUnknown<>();
         }
         try (var socket = new Socket()) {
             socket.connect(address, millisLeft(ticker.nanos()));
-            return exchange(socket, question, wanted);
+            return exchange(socket, request, responseType);
         } catch (SocketTimeoutException late) {
-            return new NothingCame<>(patience);
+            return new NothingCame<>(timeout);
         } catch (ConnectException refused) {
             return new NobodyThere<>();
         } catch (IOException broken) {
@@ -149,16 +149,16 @@ public final class ClusterProbe {
     }
 
     private <T extends StreamMessage> ProbeAnswer<T> exchange(
-            Socket socket, StreamMessage question, Class<T> wanted) throws IOException {
-        var codec = new StreamCodec(envelope, WireLimits.STANDARD, chance);
-        var sealed = codec.sealRequest(question);
+            Socket socket, StreamMessage request, Class<T> responseType) throws IOException {
+        var codec = new StreamCodec(envelope, WireLimits.STANDARD, random);
+        var sealed = codec.sealRequest(request);
         var beganNanos = ticker.nanos();
         try {
             socket.getOutputStream().write(sealed);
             var progress = read(socket, codec.replyReader(), beganNanos);
             var took = Duration.ofNanos(ticker.nanos() - beganNanos);
             return switch (progress) {
-                case StreamReader.Complete(var message) -> told(message, wanted, took);
+                case StreamReader.Complete(var message) -> toResult(message, responseType, took);
                 case StreamReader.Refused(var why) -> new Unreadable<>(why);
                 case StreamReader.NeedsMore() -> new HungUp<>();
             };
@@ -169,10 +169,10 @@ public final class ClusterProbe {
         }
     }
 
-    private static <T extends StreamMessage> ProbeAnswer<T> told(
-            StreamMessage message, Class<T> wanted, Duration took) {
-        if (wanted.isInstance(message)) {
-            return new Told<>(wanted.cast(message), took);
+    private static <T extends StreamMessage> ProbeAnswer<T> toResult(
+            StreamMessage message, Class<T> responseType, Duration took) {
+        if (responseType.isInstance(message)) {
+            return new Told<>(responseType.cast(message), took);
         }
         return message instanceof ErrorReply(var text)
                 ? new TurnedAway<>(text)
@@ -200,15 +200,15 @@ public final class ClusterProbe {
 
     /** Never 0, which would mean no limit. */
     private int millisLeft(long beganNanos) throws SocketTimeoutException {
-        var left = patience.minusNanos(ticker.nanos() - beganNanos);
+        var left = timeout.minusNanos(ticker.nanos() - beganNanos);
         if (!left.isPositive()) {
             throw new SocketTimeoutException("the patience is over");
         }
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, left.toMillis()));
     }
 
-    private long number() {
-        return chance.nextInt() & UNSIGNED;
+    private long nextSequence() {
+        return random.nextInt() & UNSIGNED;
     }
 
     /** Waits for the response to one ping, and ignores the gossip that comes with it. */
@@ -224,8 +224,8 @@ public final class ClusterProbe {
 
         @Override
         public void receive(PacketMessage message) {
-            if (message instanceof Ack answer && answer.sequence() == sequence) {
-                ack = answer;
+            if (message instanceof Ack reply && reply.sequence() == sequence) {
+                ack = reply;
             }
         }
 
@@ -234,7 +234,7 @@ public final class ClusterProbe {
             refusal = why;
         }
 
-        Optional<ProbeAnswer<Ack>> answer(Duration took) {
+        Optional<ProbeAnswer<Ack>> result(Duration took) {
             if (ack != null) {
                 return Optional.of(new Told<>(ack, took));
             }

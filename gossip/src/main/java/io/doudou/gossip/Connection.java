@@ -15,7 +15,7 @@ sealed interface Connection permits AcceptedConnection, OpenedConnection {
     void expire(long nowNanos);
 
     /** Called when the connection broke. */
-    void broke(IOException why, long nowNanos);
+    void onFailure(IOException why, long nowNanos);
 
     /** The buffered bytes of its incomplete message. */
     int heldBytes();

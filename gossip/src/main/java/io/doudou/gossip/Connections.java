@@ -125,23 +125,25 @@ final class Connections {
                 || accepted.getOrDefault(source, 0) >= ACCEPTED_PER_SOURCE_MAX;
     }
 
-    /** Opens a connection and sends a message; {@code end} may be called before this returns. */
+    /**
+     * Opens a connection and sends a message; {@code callback} may be called before this returns.
+     */
     void open(
             InetSocketAddress to,
             StreamMessage message,
             long deadlineNanos,
-            OpenedConnection.End end) {
+            OpenedConnection.ConnectionCallback callback) {
         if (open.size() >= ACCEPTED_MAX + OPENED_MAX) {
             drops.count(Drop.STREAMS_FULL);
-            end.failed(StreamFailure.TOO_MANY);
+            callback.failed(StreamFailure.TOO_MANY);
             return;
         }
         try {
-            connect(to, message, deadlineNanos, end);
+            connect(to, message, deadlineNanos, callback);
         } catch (IOException e) {
-            end.failed(OpenedConnection.failure(e));
+            callback.failed(OpenedConnection.failure(e));
         } catch (UnsupportedAddressTypeException | UnresolvedAddressException otherFamily) {
-            end.failed(StreamFailure.UNREACHABLE);
+            callback.failed(StreamFailure.UNREACHABLE);
         }
     }
 
@@ -149,7 +151,7 @@ final class Connections {
             InetSocketAddress to,
             StreamMessage message,
             long deadlineNanos,
-            OpenedConnection.End end)
+            OpenedConnection.ConnectionCallback callback)
             throws IOException {
         var channel = SocketChannel.open(family);
         try {
@@ -157,7 +159,7 @@ final class Connections {
             channel.connect(to);
             var key = channel.register(selector, SelectionKey.OP_CONNECT);
             var pipe = new Pipe(channel, key, incoming);
-            add(new OpenedConnection(this, to, pipe, message, deadlineNanos, end), key);
+            add(new OpenedConnection(this, to, pipe, message, deadlineNanos, callback), key);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -176,19 +178,19 @@ final class Connections {
             connection.ready(nowNanos);
             earliestNanos = Math.min(earliestNanos, connection.deadlineNanos());
         } catch (IOException e) {
-            connection.broke(e, nowNanos);
+            connection.onFailure(e, nowNanos);
         } catch (RuntimeException | Error defect) {
             // Otherwise its message would be handled again with the next bytes.
             if (open.contains(connection)) {
-                connection.broke(new IOException(defect), nowNanos);
+                connection.onFailure(new IOException(defect), nowNanos);
             }
             throw defect;
         }
-        relieve();
+        enforceMemoryLimit();
     }
 
     /** While over the memory limit, closes the connection with the longest incomplete message. */
-    private void relieve() {
+    private void enforceMemoryLimit() {
         while (open.stream().mapToLong(Connection::heldBytes).sum() > HELD_BYTES_MAX) {
             open.stream()
                     .max(Comparator.comparingInt(Connection::heldBytes))
@@ -239,7 +241,7 @@ final class Connections {
     void drop(Connection connection, Drop why) {
         drops.count(why);
         if (connection instanceof OpenedConnection opened) {
-            opened.broke(new IOException("dropped"), 0);
+            opened.onFailure(new IOException("dropped"), 0);
         } else {
             end(connection);
         }

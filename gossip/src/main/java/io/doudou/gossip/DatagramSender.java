@@ -14,19 +14,20 @@ import java.nio.channels.DatagramChannel;
 final class DatagramSender {
 
     private final DatagramChannel channel;
-    private final AddressBook book;
+    private final AddressBook addressBook;
     private final Drops drops;
     private final ClusterLog log;
 
-    DatagramSender(DatagramChannel channel, AddressBook book, Drops drops, ClusterLog log) {
+    DatagramSender(DatagramChannel channel, AddressBook addressBook, Drops drops, ClusterLog log) {
         this.channel = channel;
-        this.book = book;
+        this.addressBook = addressBook;
         this.drops = drops;
         this.log = log;
     }
 
     void send(Address to, byte[] packet) {
-        book.find(to, socket -> transmit(socket, packet), () -> drops.count(Drop.UNRESOLVED));
+        addressBook.find(
+                to, socket -> transmit(socket, packet), () -> drops.count(Drop.UNRESOLVED));
     }
 
     private void transmit(InetSocketAddress to, byte[] packet) {

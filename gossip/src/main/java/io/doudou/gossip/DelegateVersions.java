@@ -9,7 +9,7 @@ final class DelegateVersions {
 
     private DelegateVersions() {}
 
-    static boolean areThree(String text) {
+    static boolean isValid(String text) {
         try {
             return versions(1, text).isValid();
         } catch (IllegalArgumentException wrong) {

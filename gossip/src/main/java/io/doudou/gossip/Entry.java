@@ -23,7 +23,7 @@ final class Entry {
 
     // Cached snapshots, created on demand: member for applications, line for other members.
     private @Nullable Member member;
-    private @Nullable NodeState line;
+    private @Nullable NodeState nodeState;
 
     /** Probes since its last sign of life in which the member's machine refused a connection. */
     int refusals;
@@ -80,22 +80,22 @@ final class Entry {
     }
 
     Member member() {
-        var known = member;
-        if (known == null) {
-            known = new Member(name, address, meta, versions, status, incarnation, sinceNanos);
-            member = known;
+        var cached = member;
+        if (cached == null) {
+            cached = new Member(name, address, meta, versions, status, incarnation, sinceNanos);
+            member = cached;
         }
-        return known;
+        return cached;
     }
 
     /** This member's state as it is sent to other members in a push/pull exchange. */
-    NodeState line() {
-        var known = line;
-        if (known == null) {
-            known = new NodeState(name, address, meta, incarnation, status, versions);
-            line = known;
+    NodeState nodeState() {
+        var cached = nodeState;
+        if (cached == null) {
+            cached = new NodeState(name, address, meta, incarnation, status, versions);
+            nodeState = cached;
         }
-        return known;
+        return cached;
     }
 
     /** The gossip message that announces this member as alive. */
@@ -104,7 +104,7 @@ final class Entry {
     }
 
     /** Copies address, metadata, versions and incarnation from the message. */
-    void describe(Alive alive) {
+    void update(Alive alive) {
         address = alive.address();
         meta = alive.meta();
         versions = alive.versions();
@@ -129,6 +129,6 @@ final class Entry {
 
     private void forgetSnapshots() {
         member = null;
-        line = null;
+        nodeState = null;
     }
 }

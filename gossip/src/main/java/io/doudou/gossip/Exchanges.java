@@ -22,19 +22,19 @@ import java.util.random.RandomGenerator;
 final class Exchanges {
 
     /** The number of changes that counts as a burst: more than fit into one packet. */
-    private static final int MUCH = 6;
+    private static final int BURST_CHANGES = 6;
 
     /** How often in a row an exchange with one member is repeated at most. */
     private static final int ROUNDS_MAX = 3;
 
     /** The delay of a repeated exchange in gossip intervals, so that changes can spread first. */
-    private static final int ROUND_GOSSIPS = 4;
+    private static final int REPEAT_DELAY_INTERVALS = 4;
 
     /** The minimum time between the last exchange and an additional one. */
     private static final long GAP_MIN_NANOS = Duration.ofMillis(500).toNanos();
 
     /** That minimum is also at least the exchange interval divided by this, for large clusters. */
-    private static final int GAP_PART = 60;
+    private static final int GAP_DIVISOR = 60;
 
     private final Parts parts;
     private final Outlet outlet;
@@ -45,12 +45,12 @@ final class Exchanges {
     private final long deadlineNanos;
 
     private final Timer period = new Timer(this::period);
-    private final Timer soon = new Timer(this::exchangeWithRandomMember);
-    private final Timer again = new Timer(this::again);
+    private final Timer burstTimer = new Timer(this::exchangeWithRandomMember);
+    private final Timer repeatTimer = new Timer(this::repeat);
     private Address partner = Address.NONE;
     private int rounds;
     private int joined;
-    private int underWay;
+    private int inFlight;
     private long lastNanos;
 
     private long done;
@@ -83,7 +83,7 @@ final class Exchanges {
 
     /** Exchanges lists with one random member now. */
     void exchangeWithRandomMember(long nowNanos) {
-        for (var entry : parts.table.choose(1, this::mayBeAsked)) {
+        for (var entry : parts.table.choose(1, this::isCandidate)) {
             open(nowNanos, entry.address(), false);
         }
     }
@@ -91,22 +91,22 @@ final class Exchanges {
     /** Called when a member joined. */
     void joined(long nowNanos) {
         joined++;
-        if (joined >= MUCH && !soon.isSet()) {
+        if (joined >= BURST_CHANGES && !burstTimer.isSet()) {
             long at = Math.max(nowNanos, lastNanos + gapNanos());
-            parts.timers.set(soon, at + random.nextLong(GAP_MIN_NANOS));
+            parts.timers.set(burstTimer, at + random.nextLong(GAP_MIN_NANOS));
         }
     }
 
     /** The response to another member's exchange; call this before merging its list. */
-    PushPull answer(PushPull request) {
+    PushPull respond(PushPull request) {
         return state(request.joins());
     }
 
     /** Merges the peer's list; returns the number of changes. */
     int merge(long nowNanos, PushPull theirs) {
         int changes = 0;
-        for (var line : theirs.nodes()) {
-            if (parts.rules.merge(nowNanos, line)) {
+        for (var nodeState : theirs.nodes()) {
+            if (parts.rules.merge(nowNanos, nodeState)) {
                 changes++;
             }
         }
@@ -131,31 +131,31 @@ final class Exchanges {
         exchangeWithRandomMember(nowNanos);
     }
 
-    private void again(long nowNanos) {
+    private void repeat(long nowNanos) {
         open(nowNanos, partner, false);
     }
 
-    private boolean mayBeAsked(Entry entry) {
+    private boolean isCandidate(Entry entry) {
         return entry.status() == Status.ALIVE && !entry.name().equals(ownName);
     }
 
     private PushPull state(boolean joins) {
-        return new PushPull(joins, parts.table.lines(), outlet.localState(joins));
+        return new PushPull(joins, parts.table.nodeStates(), outlet.localState(joins));
     }
 
     private void open(long nowNanos, Address with, boolean joins) {
         lastNanos = nowNanos;
         joined = 0;
-        underWay++;
+        inFlight++;
         parts.streams.open(
                 with,
                 state(joins),
                 nowNanos + deadlineNanos,
-                new Streams.End() {
+                new Streams.StreamCallback() {
                     @Override
-                    public void answered(long nowNanos, StreamMessage answer) {
-                        if (answer instanceof PushPull theirs) {
-                            underWay--;
+                    public void onAck(long nowNanos, StreamMessage response) {
+                        if (response instanceof PushPull theirs) {
+                            inFlight--;
                             ended(nowNanos, with, joins, theirs);
                         } else {
                             failed(nowNanos, StreamFailure.MALFORMED);
@@ -164,7 +164,7 @@ final class Exchanges {
 
                     @Override
                     public void failed(long nowNanos, StreamFailure why) {
-                        underWay--;
+                        inFlight--;
                         failed++;
                         if (joins) {
                             outlet.noticed(new JoinFailed(with, why));
@@ -175,19 +175,19 @@ final class Exchanges {
 
     private void ended(long nowNanos, Address with, boolean joins, PushPull theirs) {
         long refutations = parts.rules.refutations();
-        int changes = learn(nowNanos, theirs);
+        int changes = mergeResponse(nowNanos, theirs);
         if (joins) {
             rounds = 0;
             outlet.noticed(new JoinSucceeded(with));
         }
-        boolean much = changes >= MUCH || parts.rules.refutations() > refutations;
-        if (!much || !with.equals(partner)) {
+        boolean isBurst = changes >= BURST_CHANGES || parts.rules.refutations() > refutations;
+        if (!isBurst || !with.equals(partner)) {
             rounds = 0;
         }
-        if (much && rounds < ROUNDS_MAX) {
+        if (isBurst && rounds < ROUNDS_MAX) {
             rounds++;
             partner = with;
-            parts.timers.set(again, nowNanos + ROUND_GOSSIPS * gossipNanos);
+            parts.timers.set(repeatTimer, nowNanos + REPEAT_DELAY_INTERVALS * gossipNanos);
         }
     }
 
@@ -195,15 +195,15 @@ final class Exchanges {
      * A node that knew no other member gossips nothing of the list, because the others already know
      * it. memberlist gossips all of it, so each node of a growing cluster resends the whole list.
      */
-    private int learn(long nowNanos, PushPull theirs) {
-        boolean isAlone = parts.table.present() <= 1 && underWay == 0;
+    private int mergeResponse(long nowNanos, PushPull theirs) {
+        boolean isAlone = parts.table.present() <= 1 && inFlight == 0;
         return isAlone
-                ? parts.rules.untold(() -> merge(nowNanos, theirs))
+                ? parts.rules.withoutGossip(() -> merge(nowNanos, theirs))
                 : merge(nowNanos, theirs);
     }
 
     private long gapNanos() {
         long scaled = Formulas.pushPullNanos(intervalNanos, parts.table.size());
-        return Math.max(GAP_MIN_NANOS, scaled / GAP_PART);
+        return Math.max(GAP_MIN_NANOS, scaled / GAP_DIVISOR);
     }
 }

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 final class Gossip {
 
     /** The first packet waits for at most the interval divided by this. */
-    private static final int FIRST_WAIT = 4;
+    private static final int FIRST_WAIT_DIVISOR = 4;
 
     private final MemberTable table;
     private final PacketSender packetSender;
@@ -51,14 +51,14 @@ final class Gossip {
     }
 
     /** Called when there may be changes to send. */
-    void wanted(long nowNanos) {
+    void scheduleIfNeeded(long nowNanos) {
         if (!timer.isSet() && table.size() > 1 && packetSender.hasGossip()) {
-            timers.set(timer, nowNanos + random.nextLong(intervalNanos / FIRST_WAIT + 1));
+            timers.set(timer, nowNanos + random.nextLong(intervalNanos / FIRST_WAIT_DIVISOR + 1));
         }
     }
 
     /** Sends changes to additional members at once, because this node is about to stop. */
-    void hurry(long nowNanos, int rounds) {
+    void sendNow(long nowNanos, int rounds) {
         for (int i = 0; i < rounds; i++) {
             round(nowNanos);
         }
@@ -66,7 +66,7 @@ final class Gossip {
 
     private void round(long nowNanos) {
         roundNanos = nowNanos;
-        var chosen = table.chooseInTurn(nodes, this::mayHear);
+        var chosen = table.chooseInTurn(nodes, this::isRecipient);
         for (var entry : chosen) {
             if (!packetSender.sendGossip(entry)) {
                 break;
@@ -78,12 +78,12 @@ final class Gossip {
     }
 
     /** Dead members get gossip for a while, so that they can refute their death. */
-    private boolean mayHear(Entry entry) {
+    private boolean isRecipient(Entry entry) {
         if (entry.name().equals(ownName)) {
             return false;
         }
-        boolean mayObject =
+        boolean mayRefute =
                 entry.status() == Status.DEAD && roundNanos - entry.sinceNanos() <= toTheDeadNanos;
-        return entry.isPresent() || mayObject;
+        return entry.isPresent() || mayRefute;
     }
 }

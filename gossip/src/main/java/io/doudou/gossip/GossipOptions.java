@@ -156,7 +156,7 @@ public final class GossipOptions {
      */
     public static final Option<String> DELEGATE_VERSIONS =
             Option.text("GDD_MEM_DELEGATE_VERSIONS", "0 0 0")
-                    .where(DelegateVersions::areThree, "three numbers, 0 to 255, such as 2 5 4");
+                    .where(DelegateVersions::isValid, "three numbers, 0 to 255, such as 2 5 4");
 
     /**
      * Fails at startup when no seed responds; otherwise the seeds are retried in the background.

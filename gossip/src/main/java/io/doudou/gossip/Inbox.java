@@ -48,7 +48,7 @@ final class Inbox implements PacketInbox {
             Prober prober,
             Relays relays,
             Pings pings,
-            OwnAddressTrial trial) {}
+            OwnAddressCheck addressCheck) {}
 
     Inbox(Setup setup, PacketCodec codec, Outlet outlet, Parts parts) {
         this.codec = codec;
@@ -68,14 +68,14 @@ final class Inbox implements PacketInbox {
     }
 
     /** Handles a message on a connection, and returns the response. */
-    Optional<StreamMessage> answer(long nowNanos, StreamMessage message) {
+    Optional<StreamMessage> respond(long nowNanos, StreamMessage message) {
         return switch (message) {
             case PushPull theirs -> {
-                var ours = parts.exchanges.answer(theirs);
+                var ours = parts.exchanges.respond(theirs);
                 parts.exchanges.merge(nowNanos, theirs);
                 yield Optional.of(ours);
             }
-            case Ping ping when isMeant(ping.node()) ->
+            case Ping ping when isForThisNode(ping.node()) ->
                     Optional.of(new Ack(ping.sequence(), Bytes.NIL));
             case UserMessage user when !user.payload().isEmpty() -> {
                 outlet.received(user.payload());
@@ -88,21 +88,21 @@ final class Inbox implements PacketInbox {
     @Override
     public void receive(PacketMessage message) {
         switch (message) {
-            case Ping ping -> answer(ping);
+            case Ping ping -> respond(ping);
             case IndirectPing request -> relay(request);
-            case Ack ack -> answered(ack);
+            case Ack ack -> onAck(ack);
             case Nack nack -> {
-                parts.prober.nacked(nack.sequence());
-                parts.trial.nacked(nack.sequence());
+                parts.prober.onNack(nack.sequence());
+                parts.addressCheck.onNack(nack.sequence());
             }
             case Suspect suspect -> {
                 parts.rules.suspect(nowNanos, suspect);
-                remind(suspect.node(), suspect.incarnation());
+                resendRefutation(suspect.node(), suspect.incarnation());
             }
             case Alive alive -> parts.rules.alive(nowNanos, alive);
             case Dead dead -> {
                 parts.rules.dead(nowNanos, dead);
-                remind(dead.node(), dead.incarnation());
+                resendRefutation(dead.node(), dead.incarnation());
             }
             case UserMessage user -> outlet.received(user.payload());
         }
@@ -131,7 +131,7 @@ final class Inbox implements PacketInbox {
      * Resends a refutation to a member that repeats an already refuted suspicion. Refutations are
      * gossiped only a few times, so that member would otherwise declare this node dead.
      */
-    private void remind(String accused, long incarnation) {
+    private void resendRefutation(String accused, long incarnation) {
         boolean missed =
                 accused.equals(ownName)
                         && incarnation < parts.rules.own().incarnation()
@@ -141,18 +141,18 @@ final class Inbox implements PacketInbox {
         }
     }
 
-    private void answer(Ping ping) {
-        if (!isMeant(ping.node())) {
+    private void respond(Ping ping) {
+        if (!isForThisNode(ping.node())) {
             return;
         }
-        var asker = asker(ping.source());
+        var requester = requester(ping.source());
         var ack = new Ack(ping.sequence(), Bytes.NIL);
-        if (parts.table.knows(asker)) {
-            parts.packetSender.send(asker, ack);
+        if (parts.table.knows(requester)) {
+            parts.packetSender.send(requester, ack);
         } else if (parts.responseLimit.mayRespond(nowNanos)) {
-            parts.packetSender.sendAlone(asker, ack);
+            parts.packetSender.sendAlone(requester, ack);
             if (ping.node().equals(ownName) && parts.table.present() <= 1) {
-                outlet.knownTo(asker);
+                outlet.knownTo(requester);
             }
         }
     }
@@ -162,28 +162,28 @@ final class Inbox implements PacketInbox {
         if (target.port() == 0) {
             target = new Address(target.host(), ownPort);
         }
-        var asker = asker(request.source());
-        boolean known = parts.table.knows(asker) && parts.table.knows(target);
+        var requester = requester(request.source());
+        boolean known = parts.table.knows(requester) && parts.table.knows(target);
         if (known || parts.responseLimit.mayRespond(nowNanos)) {
-            parts.relays.ask(nowNanos, asker, target, request);
+            parts.relays.relay(nowNanos, requester, target, request);
         }
     }
 
-    private void answered(Ack ack) {
+    private void onAck(Ack ack) {
         boolean expected =
-                parts.prober.answered(nowNanos, ack)
-                        || parts.relays.answered(ack.sequence())
-                        || parts.trial.answered(ack.sequence());
+                parts.prober.onAck(nowNanos, ack)
+                        || parts.relays.onAck(ack.sequence())
+                        || parts.addressCheck.onAck(ack.sequence());
         if (!expected) {
-            parts.pings.answered(nowNanos, ack.sequence());
+            parts.pings.onAck(nowNanos, ack.sequence());
         }
     }
 
-    private boolean isMeant(String node) {
+    private boolean isForThisNode(String node) {
         return node.isEmpty() || node.equals(ownName);
     }
 
-    private Address asker(Source source) {
+    private Address requester(Source source) {
         return source.address().isComplete() ? source.address() : from;
     }
 }

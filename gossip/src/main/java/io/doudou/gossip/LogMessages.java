@@ -102,7 +102,7 @@ final class LogMessages {
     }
 
     /** The setting to check for a reason. */
-    static String cure(Refusal why) {
+    static String settingHint(Refusal why) {
         return switch (why) {
             case LABEL_DIFFERS -> " (GDD_MEM_LABEL)";
             case KEY_DIFFERS, KEY_MISSING, NOT_ENCRYPTED, ENCRYPTION_VERSION -> " (GDD_MEM_KEY)";
@@ -119,7 +119,7 @@ final class LogMessages {
         };
     }
 
-    static String noAnswer(InetSocketAddress seed, StreamFailure why) {
+    static String noResponse(InetSocketAddress seed, StreamFailure why) {
         return "seed " + text(seed) + " (GDD_MEM_SEED) does not respond: " + of(why);
     }
 

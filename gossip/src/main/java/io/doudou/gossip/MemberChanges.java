@@ -20,7 +20,7 @@ final class MemberChanges {
     private final Executor loop;
     private final Workers workers;
     private final Set<Watch> watches = new HashSet<>();
-    private final List<MemberEvent> happened = new ArrayList<>();
+    private final List<MemberEvent> pending = new ArrayList<>();
     private volatile List<Member> members = List.of();
 
     MemberChanges(String self, Executor loop, Workers workers) {
@@ -29,23 +29,23 @@ final class MemberChanges {
         this.workers = workers;
     }
 
-    void happened(MemberEvent event) {
-        happened.add(event);
+    void add(MemberEvent event) {
+        pending.add(event);
     }
 
     boolean isEmpty() {
-        return happened.isEmpty();
+        return pending.isEmpty();
     }
 
     /**
      * Publishes all changes since the last call.
      *
-     * @param now all members after these changes
+     * @param current all members after these changes
      */
-    void publish(List<Member> now) {
-        var changes = List.copyOf(happened);
-        happened.clear();
-        members = List.copyOf(now);
+    void publish(List<Member> current) {
+        var changes = List.copyOf(pending);
+        pending.clear();
+        members = List.copyOf(current);
         watches.forEach(watch -> watch.offer(changes, members));
     }
 
@@ -79,7 +79,7 @@ final class MemberChanges {
     }
 
     void close() {
-        watches.forEach(Watch::endLast);
+        watches.forEach(Watch::closeAfterPending);
         watches.clear();
     }
 }

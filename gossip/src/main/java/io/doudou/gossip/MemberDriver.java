@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * <p>While this member is alone and no dialect is configured, it adopts that of the first member
  * that it contacts. No other member knows it yet, so it simply restarts its membership.
  */
-final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.Newcomer {
+final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.JoiningMember {
 
     private final ClusterConfig config;
     private final ClusterApplication application;
@@ -48,12 +48,12 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     private final SourceRates rates = new SourceRates();
     private final PacketCodec codec;
     private final Connections connections;
-    private final AddressBook book;
+    private final AddressBook addressBook;
     private final DatagramSender sender;
     private final SeedRounds seeds;
     private final SeedJoiner seedJoiner;
     private final MemberChanges changes;
-    private final @Nullable MemberMemory memory;
+    private final @Nullable MemberFile memberFile;
     private final PendingResults pendingResults = new PendingResults();
     private Membership membership;
     private boolean isLeaving;
@@ -71,7 +71,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
             ClusterLoop loop,
             Sockets sockets,
             Workers workers,
-            Resolver.Names names,
+            Resolver.NameLookup names,
             Ticker ticker,
             RandomGenerator random,
             RandomGenerator nonces) {}
@@ -98,12 +98,13 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
                         drops);
         var resolver = new Resolver(ticker, parts.names(), loop);
         var own = new OwnAddresses(config.bind(), sockets.port());
-        this.book = new AddressBook(config.dialect(), resolver);
-        this.sender = new DatagramSender(sockets.datagrams(), book, drops, log);
+        this.addressBook = new AddressBook(config.dialect(), resolver);
+        this.sender = new DatagramSender(sockets.datagrams(), addressBook, drops, log);
         this.seedJoiner = new SeedJoiner(this, connections, loop, ticker, log);
         this.seeds = new SeedRounds(resolver, ticker, own::contain, seedJoiner::resolved);
         this.changes = new MemberChanges(name, loop, parts.workers());
-        this.memory = config.memory().map(file -> new MemberMemory(file, log, ticker)).orElse(null);
+        this.memberFile =
+                config.memberFile().map(file -> new MemberFile(file, log, ticker)).orElse(null);
         this.membership = membership(config.dialect(), meta);
     }
 
@@ -126,7 +127,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
         } else if (!rates.allow(from.getAddress(), nowNanos)) {
             drops.count(Drop.STRANGER_RATE);
         } else {
-            membership.datagram(nowNanos, book.address(from), array, 0, length);
+            membership.datagram(nowNanos, addressBook.address(from), array, 0, length);
         }
     }
 
@@ -134,7 +135,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
         return Math.min(
                 Math.min(
                         membership.nextWakeNanos(),
-                        memory == null ? Long.MAX_VALUE : memory.nextWakeNanos()),
+                        memberFile == null ? Long.MAX_VALUE : memberFile.nextWakeNanos()),
                 Math.min(connections.earliestNanos(), seeds.nextWakeNanos()));
     }
 
@@ -144,15 +145,15 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
             membership.wake(nowNanos);
         }
         seeds.wake(nowNanos, isAlone());
-        if (memory != null) {
-            memory.wake(nowNanos);
+        if (memberFile != null) {
+            memberFile.wake(nowNanos);
         }
     }
 
-    void turnEnds() {
+    void afterTurn() {
         if (!changes.isEmpty()) {
             publish();
-            rates.know(addresses());
+            rates.setMembers(addresses());
             remember();
         }
         if (hasJoined) {
@@ -165,7 +166,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
         changes.publish(membership.members());
         var isAloneNow = changes.others().isEmpty();
         if (isAloneNow && !isAlone) {
-            seeds.hurry();
+            seeds.retrySoon();
         }
         isAlone = isAloneNow;
     }
@@ -227,7 +228,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     }
 
     void rejoin() {
-        pendingResults.anotherLeave();
+        pendingResults.resetLeave();
         isLeaving = false;
         membership.rejoin(ticker.nanos());
     }
@@ -244,7 +245,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     ClusterStats stats() {
         return new ClusterStats(
                 membership.stats(),
-                book.dialect(),
+                addressBook.dialect(),
                 connections.acceptedCount(),
                 connections.openedCount(),
                 drops.counts(),
@@ -261,8 +262,8 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     @Override
     public void open(long stream, Address to, StreamMessage message, long deadlineNanos) {
         var owner = membership;
-        var end = later(owner, stream);
-        book.find(
+        var end = deferredCallback(owner, stream);
+        addressBook.find(
                 to,
                 socket -> connections.open(socket, message, deadlineNanos, end),
                 () -> end.failed(StreamFailure.UNREACHABLE));
@@ -271,12 +272,12 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     /**
      * Reports the end of a connection in a later task, never from within a call of the membership.
      */
-    private OpenedConnection.End later(Membership owner, long stream) {
-        return new OpenedConnection.End() {
+    private OpenedConnection.ConnectionCallback deferredCallback(Membership owner, long stream) {
+        return new OpenedConnection.ConnectionCallback() {
             @Override
-            public void answered(@Nullable StreamMessage answer) {
-                if (answer != null) {
-                    task(owner, () -> tellAnswer(stream, answer));
+            public void onResponse(@Nullable StreamMessage response) {
+                if (response != null) {
+                    task(owner, () -> deliverResponse(stream, response));
                 }
             }
 
@@ -287,13 +288,13 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
         };
     }
 
-    private void tellAnswer(long stream, StreamMessage answer) {
-        if (answer instanceof ErrorReply error) {
+    private void deliverResponse(long stream, StreamMessage response) {
+        if (response instanceof ErrorReply error) {
             log.warnOnce(
                     "error reply " + error.text(),
                     "another member refused a message of this one: " + error.text());
         }
-        membership.streamAnswered(ticker.nanos(), stream, answer);
+        membership.streamAnswered(ticker.nanos(), stream, response);
     }
 
     /** A task that runs only if the same membership is still in use. */
@@ -308,11 +309,11 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
 
     @Override
     public void changed(MemberEvent event) {
-        changes.happened(event);
+        changes.add(event);
         if (!event.member().name().equals(name)) {
             log.change(LogMessages.of(event));
             if (!event.member().isPresent()) {
-                book.find(event.member().address(), seeds::gone, () -> {});
+                addressBook.find(event.member().address(), seeds::gone, () -> {});
             }
         }
     }
@@ -324,7 +325,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
             case Notice.LeaveSpread spread -> pendingResults.leaveIsSpread();
             case Notice.JoinFailed failure -> {
                 warn(notice);
-                book.find(failure.with(), seedJoiner::failed, () -> {});
+                addressBook.find(failure.with(), seedJoiner::failed, () -> {});
             }
             case Notice.NameConflict conflict -> warn(notice);
             case Notice.DatagramsBlocked blocked -> warn(notice);
@@ -348,7 +349,7 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     @Override
     public void knownTo(Address stranger) {
         if (!isLeaving) {
-            book.find(stranger, seedJoiner::visit, () -> {});
+            addressBook.find(stranger, seedJoiner::rejoinThrough, () -> {});
         }
     }
 
@@ -387,9 +388,9 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
     @Override
     public Optional<StreamMessage> received(InetSocketAddress from, StreamMessage message) {
         if (message instanceof PushPull exchange) {
-            agrees(exchange, from);
+            negotiateDialect(exchange, from);
         }
-        return membership.streamReceived(ticker.nanos(), book.address(from), message);
+        return membership.streamReceived(ticker.nanos(), addressBook.address(from), message);
     }
 
     @Override
@@ -409,27 +410,27 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
 
     @Override
     public void join(InetSocketAddress seed) {
-        membership.join(ticker.nanos(), book.address(seed));
+        membership.join(ticker.nanos(), addressBook.address(seed));
     }
 
     @Override
     public void remember(List<InetSocketAddress> addresses) {
-        membership.seeds(addresses.stream().map(book::address).toList());
+        membership.seeds(addresses.stream().map(addressBook::address).toList());
     }
 
     @Override
-    public boolean agrees(PushPull exchange, InetSocketAddress with) {
+    public boolean negotiateDialect(PushPull exchange, InetSocketAddress with) {
         var other = DialectDetector.of(exchange);
-        if (other.isEmpty() || other.get() == book.dialect()) {
+        if (other.isEmpty() || other.get() == addressBook.dialect()) {
             return true;
         }
-        if (config.isDialectOpen() && isAlone() && !isLeaving && config.speaks(other.get())) {
+        if (config.isDialectAuto() && isAlone() && !isLeaving && config.supports(other.get())) {
             use(other.get(), with);
             return true;
         }
         log.warnOnce(
                 "dialect " + with.getAddress(),
-                LogMessages.dialectDiffers(with, other.get(), book.dialect()));
+                LogMessages.dialectDiffers(with, other.get(), addressBook.dialect()));
         return false;
     }
 
@@ -439,20 +440,20 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.New
                         .formatted(LogMessages.text(from), LogMessages.name(dialect)));
         var meta = membership.self().meta();
         connections.abandonOpened();
-        book.use(dialect);
+        addressBook.use(dialect);
         membership = membership(dialect, meta);
         membership.start(ticker.nanos());
     }
 
     private Set<InetAddress> addresses() {
         return changes.members().stream()
-                .flatMap(member -> book.dialect().literal(member.address().host()).stream())
+                .flatMap(member -> addressBook.dialect().literal(member.address().host()).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     private void remember() {
-        if (memory != null) {
-            memory.keep(
+        if (memberFile != null) {
+            memberFile.save(
                     changes.others().stream()
                             .map(member -> LogMessages.text(member.address()))
                             .toList());

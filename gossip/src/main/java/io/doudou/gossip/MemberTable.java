@@ -35,8 +35,8 @@ final class MemberTable {
     private final RandomGenerator random;
     private final String ownName;
     private final long dropAfterNanos;
-    private int next;
-    private int nextTold;
+    private int probeIndex;
+    private int gossipIndex;
 
     /**
      * @param ownName the entry that is never deleted
@@ -87,12 +87,12 @@ final class MemberTable {
         return entry;
     }
 
-    void describe(Entry entry, Alive alive) {
+    void update(Entry entry, Alive alive) {
         if (!entry.address().equals(alive.address())) {
             byAddress.remove(entry.address(), entry);
         }
         byAddress.put(alive.address(), entry);
-        entry.describe(alive);
+        entry.update(alive);
     }
 
     void status(Entry entry, Status status, long nowNanos) {
@@ -109,12 +109,12 @@ final class MemberTable {
      */
     @Nullable Entry nextToProbe(long nowNanos, Predicate<Entry> filter, Consumer<Entry> forgotten) {
         for (int skipped = 0; skipped <= order.size(); skipped++) {
-            if (next >= order.size()) {
+            if (probeIndex >= order.size()) {
                 drop(nowNanos, forgotten);
                 shuffle(order, order.size());
-                next = 0;
+                probeIndex = 0;
             }
-            var entry = order.get(next++);
+            var entry = order.get(probeIndex++);
             if (filter.test(entry)) {
                 return entry;
             }
@@ -146,8 +146,8 @@ final class MemberTable {
     List<Entry> chooseInTurn(int wanted, Predicate<Entry> filter) {
         chosen.clear();
         for (int i = 0; i < order.size() && chosen.size() < wanted; i++) {
-            nextTold = nextTold + 1 < order.size() ? nextTold + 1 : 0;
-            var entry = order.get(nextTold);
+            gossipIndex = gossipIndex + 1 < order.size() ? gossipIndex + 1 : 0;
+            var entry = order.get(gossipIndex);
             if (filter.test(entry)) {
                 chosen.add(entry);
             }
@@ -161,12 +161,12 @@ final class MemberTable {
     }
 
     /** A snapshot for another member. */
-    List<NodeState> lines() {
-        var lines = new ArrayList<NodeState>(order.size());
+    List<NodeState> nodeStates() {
+        var nodeStates = new ArrayList<NodeState>(order.size());
         for (var entry : order) {
-            lines.add(entry.line());
+            nodeStates.add(entry.nodeState());
         }
-        return lines;
+        return nodeStates;
     }
 
     void forEach(Consumer<Entry> action) {

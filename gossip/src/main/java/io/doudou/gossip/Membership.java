@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
 public final class Membership {
 
     /** A node that wakes up at least this late was suspended; a busy machine causes less delay. */
-    private static final long STOOD_STILL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long SUSPENSION_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** How many gossip rounds a leaving node sends at once. */
     private static final int LEAVING_ROUNDS = 2;
@@ -60,7 +60,7 @@ public final class Membership {
     private final Pings pings;
     private final Prober prober;
     private final NameClaims nameClaims;
-    private final OwnAddressTrial trial;
+    private final OwnAddressCheck addressCheck;
 
     /**
      * @param codec used by this membership only
@@ -79,13 +79,14 @@ public final class Membership {
                         ? new Source(self.address(), self.name())
                         : Source.NONE;
         var sequence = new Sequence(random);
-        var news = new BroadcastQueue(PacketCodec.PARTS_MAX);
+        var changeQueue = new BroadcastQueue(PacketCodec.PARTS_MAX);
         table = new MemberTable(self.name(), random, profile.gossipToTheDead().toNanos());
         awareness = new Awareness(profile.awarenessMax());
         responseLimit = new ResponseLimit(setup.limits().strangerRepliesPerSecond());
-        var ruleParts = new StateRules.Parts(table, news, awareness, timers, new MemberChanges());
+        var ruleParts =
+                new StateRules.Parts(table, changeQueue, awareness, timers, new MemberChanges());
         rules = new StateRules(setup, Admission.strict(setup), codec, ruleParts);
-        packetSender = new PacketSender(setup, codec, outlet, table, news);
+        packetSender = new PacketSender(setup, codec, outlet, table, changeQueue);
         gossip = new Gossip(setup, table, packetSender, timers, random);
         streams = new Streams(outlet);
         exchanges =
@@ -114,10 +115,10 @@ public final class Membership {
                 new NameClaims(
                         profile,
                         new NameClaims.Parts(table, rules, prober, streams, timers, sequence));
-        trial =
-                new OwnAddressTrial(
+        addressCheck =
+                new OwnAddressCheck(
                         setup,
-                        new OwnAddressTrial.Parts(table, packetSender, timers, sequence, outlet),
+                        new OwnAddressCheck.Parts(table, packetSender, timers, sequence, outlet),
                         source);
         inbox =
                 new Inbox(
@@ -133,7 +134,7 @@ public final class Membership {
                                 prober,
                                 relays,
                                 pings,
-                                trial));
+                                addressCheck));
         requireFits(own(1, self.meta()));
     }
 
@@ -147,16 +148,16 @@ public final class Membership {
 
     /** A datagram arrived; the array is not kept. */
     public void datagram(long nowNanos, Address from, byte[] array, int offset, int length) {
-        noticeStandstill(nowNanos);
+        detectSuspension(nowNanos);
         inbox.open(nowNanos, from, array, offset, length);
-        gossip.wanted(nowNanos);
+        gossip.scheduleIfNeeded(nowNanos);
     }
 
     /** Carries out everything that is due. */
     public void wake(long nowNanos) {
-        noticeStandstill(nowNanos);
+        detectSuspension(nowNanos);
         timers.run(nowNanos);
-        gossip.wanted(nowNanos);
+        gossip.scheduleIfNeeded(nowNanos);
     }
 
     /**
@@ -174,22 +175,22 @@ public final class Membership {
      */
     public Optional<StreamMessage> streamReceived(
             long nowNanos, Address from, StreamMessage message) {
-        noticeStandstill(nowNanos);
-        var answer = inbox.answer(nowNanos, message);
-        gossip.wanted(nowNanos);
-        return answer;
+        detectSuspension(nowNanos);
+        var response = inbox.respond(nowNanos, message);
+        gossip.scheduleIfNeeded(nowNanos);
+        return response;
     }
 
     /** The response on a connection that {@link Outlet#open} requested. */
-    public void streamAnswered(long nowNanos, long stream, StreamMessage answer) {
-        noticeStandstill(nowNanos);
-        streams.answered(nowNanos, stream, answer);
-        gossip.wanted(nowNanos);
+    public void streamAnswered(long nowNanos, long stream, StreamMessage response) {
+        detectSuspension(nowNanos);
+        streams.onResponse(nowNanos, stream, response);
+        gossip.scheduleIfNeeded(nowNanos);
     }
 
     /** Reports that a connection requested by {@link Outlet#open} failed. */
     public void streamFailed(long nowNanos, long stream, StreamFailure why) {
-        noticeStandstill(nowNanos);
+        detectSuspension(nowNanos);
         streams.failed(nowNanos, stream, why);
     }
 
@@ -219,7 +220,7 @@ public final class Membership {
         if (alone) {
             outlet.noticed(new LeaveSpread());
         }
-        gossip.hurry(nowNanos, LEAVING_ROUNDS);
+        gossip.sendNow(nowNanos, LEAVING_ROUNDS);
     }
 
     /** Rejoins after {@link #leave}; otherwise it does nothing. */
@@ -227,7 +228,7 @@ public final class Membership {
         if (rules.isLeaving()) {
             var own = rules.own();
             rules.announce(nowNanos, own(own.incarnation() + 1, own.meta()));
-            gossip.wanted(nowNanos);
+            gossip.scheduleIfNeeded(nowNanos);
         }
     }
 
@@ -246,10 +247,10 @@ public final class Membership {
         var next = own(own.incarnation() + 1, meta);
         requireFits(next);
         if (rules.isLeaving()) {
-            table.describe(own, own(own.incarnation(), meta));
+            table.update(own, own(own.incarnation(), meta));
         } else {
             rules.announce(nowNanos, next);
-            gossip.wanted(nowNanos);
+            gossip.scheduleIfNeeded(nowNanos);
         }
     }
 
@@ -261,7 +262,7 @@ public final class Membership {
      */
     public void broadcast(long nowNanos, Bytes payload) {
         packetSender.broadcast(payload);
-        gossip.wanted(nowNanos);
+        gossip.scheduleIfNeeded(nowNanos);
     }
 
     /**
@@ -270,7 +271,7 @@ public final class Membership {
      */
     public void tell(long nowNanos, String member, Bytes payload) {
         var entry = table.find(member);
-        if (entry != null && !packetSender.tell(entry, payload)) {
+        if (entry != null && !packetSender.sendUserMessage(entry, payload)) {
             tellReliably(nowNanos, member, payload);
         }
     }
@@ -362,13 +363,13 @@ public final class Membership {
      * and run at once, but missed responses do not count against members, and missed changes are
      * fetched.
      */
-    private void noticeStandstill(long nowNanos) {
+    private void detectSuspension(long nowNanos) {
         long late = nowNanos - timers.nextNanos();
-        if (timers.nextNanos() == Long.MAX_VALUE || late < STOOD_STILL_NANOS) {
+        if (timers.nextNanos() == Long.MAX_VALUE || late < SUSPENSION_NANOS) {
             return;
         }
         prober.abandon();
-        rules.stoodStill(late);
+        rules.extendSuspicions(late);
         awareness.worsen(1);
         outlet.noticed(new StoodStill(late));
         timers.run(nowNanos);
@@ -385,7 +386,7 @@ public final class Membership {
                 case MemberJoined(var member) -> {
                     exchanges.joined(nowNanos);
                     if (!member.name().equals(setup.self().name())) {
-                        trial.met(nowNanos);
+                        addressCheck.memberJoined(nowNanos);
                     }
                 }
                 case MemberDied(var member) -> nameClaims.gone(nowNanos, member.name());
@@ -410,7 +411,7 @@ public final class Membership {
     private final class ProbeResults implements Prober.Listener {
 
         @Override
-        public void answered(Member member, long roundTripNanos) {
+        public void onAck(Member member, long roundTripNanos) {
             outlet.answered(member, roundTripNanos);
         }
 

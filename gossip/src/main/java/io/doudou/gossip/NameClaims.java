@@ -52,8 +52,8 @@ final class NameClaims {
     private static final class Claim {
         private final Timer timer;
         private Alive alive;
-        private long heardNanos;
-        private boolean isAsking;
+        private long receivedNanos;
+        private boolean isProbing;
 
         Claim(Timer timer, Alive alive) {
             this.timer = timer;
@@ -71,7 +71,7 @@ final class NameClaims {
     void claimed(long nowNanos, Entry entry, Alive alive) {
         if (entry.isPresent()) {
             // Its process may be gone, and then the other node should not wait for long.
-            parts.prober.hurry(entry);
+            parts.prober.probeNext(entry);
         }
         if (reclaimNanos == 0) {
             return;
@@ -81,7 +81,7 @@ final class NameClaims {
                 claims.computeIfAbsent(
                         name, key -> new Claim(new Timer(now -> decide(now, key)), alive));
         claim.alive = alive;
-        claim.heardNanos = nowNanos;
+        claim.receivedNanos = nowNanos;
         if (!entry.isPresent() && !claim.timer.isSet()) {
             decide(nowNanos, name);
         }
@@ -97,43 +97,43 @@ final class NameClaims {
 
     private void decide(long nowNanos, String name) {
         var claim = claims.get(name);
-        if (claim == null || claim.isAsking) {
+        if (claim == null || claim.isProbing) {
             return;
         }
         var entry = parts.table.find(name);
-        if (nowNanos - claim.heardNanos > FRESH_NANOS) {
+        if (nowNanos - claim.receivedNanos > FRESH_NANOS) {
             claims.remove(name);
         } else if (entry == null || parts.rules.mayMove(nowNanos, entry)) {
             claims.remove(name);
             parts.rules.alive(nowNanos, claim.alive);
         } else if (!entry.isPresent()) {
-            ask(nowNanos, entry, claim);
+            probe(nowNanos, entry, claim);
         }
     }
 
     /** Tries a connection to a dead member, to learn whether its process is gone. */
-    private void ask(long nowNanos, Entry entry, Claim claim) {
-        claim.isAsking = true;
+    private void probe(long nowNanos, Entry entry, Claim claim) {
+        claim.isProbing = true;
         parts.streams.open(
                 entry.address(),
                 new Ping(parts.sequence.next(), entry.name(), Source.NONE),
                 nowNanos + TIMEOUT_NANOS,
-                new Streams.End() {
+                new Streams.StreamCallback() {
                     @Override
-                    public void answered(long nowNanos, StreamMessage answer) {
-                        asked(nowNanos, entry, claim, false);
+                    public void onAck(long nowNanos, StreamMessage response) {
+                        onProbed(nowNanos, entry, claim, false);
                     }
 
                     @Override
                     public void failed(long nowNanos, StreamFailure why) {
                         var isGone = why == StreamFailure.REFUSED && !entry.refusesThoughAlive;
-                        asked(nowNanos, entry, claim, isGone);
+                        onProbed(nowNanos, entry, claim, isGone);
                     }
                 });
     }
 
-    private void asked(long nowNanos, Entry entry, Claim claim, boolean isGone) {
-        claim.isAsking = false;
+    private void onProbed(long nowNanos, Entry entry, Claim claim, boolean isGone) {
+        claim.isProbing = false;
         if (isGone && entry.status() == Status.DEAD) {
             entry.isProvenGone = true;
             decide(nowNanos, entry.name());

@@ -24,12 +24,12 @@ final class OpenedConnection implements Connection {
     }
 
     /** Receives the result of a connection: exactly one of its methods is called, once. */
-    interface End {
+    interface ConnectionCallback {
         /**
          * The response; null for a user message, which has none and was delivered as far as this
          * side knows.
          */
-        void answered(@Nullable StreamMessage answer);
+        void onResponse(@Nullable StreamMessage response);
 
         void failed(StreamFailure why);
     }
@@ -38,9 +38,9 @@ final class OpenedConnection implements Connection {
     private final InetSocketAddress to;
     private final Pipe pipe;
     private final StreamReader reader;
-    private final boolean isAnswered;
+    private final boolean expectsResponse;
     private final long deadlineNanos;
-    private final End end;
+    private final ConnectionCallback callback;
     private int heldBytes;
     private Phase phase = Phase.CONNECTING;
 
@@ -50,14 +50,14 @@ final class OpenedConnection implements Connection {
             Pipe pipe,
             StreamMessage message,
             long deadlineNanos,
-            End end) {
+            ConnectionCallback callback) {
         this.connections = connections;
         this.to = to;
         this.pipe = pipe;
         this.reader = connections.replyReader();
-        this.isAnswered = !(message instanceof UserMessage);
+        this.expectsResponse = !(message instanceof UserMessage);
         this.deadlineNanos = deadlineNanos;
-        this.end = end;
+        this.callback = callback;
         pipe.queue(connections.sealRequest(message));
     }
 
@@ -79,13 +79,13 @@ final class OpenedConnection implements Connection {
 
     private void write() throws IOException {
         if (!pipe.flush()) {
-            pipe.awaits(SelectionKey.OP_WRITE);
-        } else if (isAnswered) {
+            pipe.interestOps(SelectionKey.OP_WRITE);
+        } else if (expectsResponse) {
             phase = Phase.READING;
-            pipe.awaits(SelectionKey.OP_READ);
+            pipe.interestOps(SelectionKey.OP_READ);
         } else {
             connections.end(this);
-            end.answered(null);
+            callback.onResponse(null);
         }
     }
 
@@ -96,7 +96,7 @@ final class OpenedConnection implements Connection {
             case StreamReader.NeedsMore more -> {}
             case StreamReader.Complete complete -> {
                 connections.end(this);
-                end.answered(complete.message());
+                callback.onResponse(complete.message());
             }
             case StreamReader.Refused refused -> refuse(refused.why());
         }
@@ -113,7 +113,7 @@ final class OpenedConnection implements Connection {
 
     private void fail(StreamFailure why) {
         connections.end(this);
-        end.failed(why);
+        callback.failed(why);
     }
 
     @Override
@@ -127,7 +127,7 @@ final class OpenedConnection implements Connection {
     }
 
     @Override
-    public void broke(IOException why, long nowNanos) {
+    public void onFailure(IOException why, long nowNanos) {
         if (phase != Phase.CONNECTING) {
             fail(StreamFailure.CLOSED);
         } else {

@@ -40,21 +40,21 @@ final class OwnHost {
 
     private final Settings settings;
     private final Seeds seeds;
-    private final Predicate<InetAddress> isFit;
+    private final Predicate<InetAddress> isUsable;
     private final Predicate<InetAddress> isSafe;
 
     /**
-     * @param isFit whether members of this cluster can use an address
+     * @param isUsable whether members of this cluster can use an address
      * @param isSafe whether an address is private, or protected by a key
      */
     OwnHost(
             Settings settings,
             Seeds seeds,
-            Predicate<InetAddress> isFit,
+            Predicate<InetAddress> isUsable,
             Predicate<InetAddress> isSafe) {
         this.settings = settings;
         this.seeds = seeds;
-        this.isFit = isFit;
+        this.isUsable = isUsable;
         this.isSafe = isSafe;
     }
 
@@ -69,7 +69,7 @@ final class OwnHost {
      * @param timeout for DNS look-ups, after which the default route decides
      */
     Optional<InetAddress> find(Duration timeout) {
-        return CompletableFuture.supplyAsync(this::named, Thread::startVirtualThread)
+        return CompletableFuture.supplyAsync(this::fromSettings, Thread::startVirtualThread)
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join()
                 .or(this::ofMachine);
@@ -80,16 +80,16 @@ final class OwnHost {
      * a private address.
      */
     private Optional<InetAddress> ofMachine() {
-        var fit = OwnAddress.all().stream().filter(isFit).toList();
-        return fit.stream().filter(isSafe).findFirst().or(() -> fit.stream().findFirst());
+        var usable = OwnAddress.all().stream().filter(isUsable).toList();
+        return usable.stream().filter(isSafe).findFirst().or(() -> usable.stream().findFirst());
     }
 
-    private Optional<InetAddress> named() {
+    private Optional<InetAddress> fromSettings() {
         var ofServer = HTTP_HOSTS.stream().flatMap(this::ofHttpServer);
         var seen =
                 seeds.list().stream()
                         .flatMap(seed -> OwnAddress.seenBy(seed.host(), seed.port()).stream());
-        return Stream.concat(ofServer, seen).filter(isFit).findFirst();
+        return Stream.concat(ofServer, seen).filter(isUsable).findFirst();
     }
 
     /** Skips addresses of other machines: a proxy does not forward the gossip port. */

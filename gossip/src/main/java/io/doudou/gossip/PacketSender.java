@@ -27,7 +27,7 @@ final class PacketSender {
     private final PacketCodec codec;
     private final Outlet outlet;
     private final MemberTable table;
-    private final BroadcastQueue news;
+    private final BroadcastQueue changeQueue;
     private final BroadcastQueue broadcasts;
     private final int retransmitMultiplier;
     private final int broadcastsMax;
@@ -38,11 +38,15 @@ final class PacketSender {
     private long bytes;
 
     PacketSender(
-            Setup setup, PacketCodec codec, Outlet outlet, MemberTable table, BroadcastQueue news) {
+            Setup setup,
+            PacketCodec codec,
+            Outlet outlet,
+            MemberTable table,
+            BroadcastQueue changeQueue) {
         this.codec = codec;
         this.outlet = outlet;
         this.table = table;
-        this.news = news;
+        this.changeQueue = changeQueue;
         this.broadcasts = new BroadcastQueue(PacketCodec.PARTS_MAX);
         this.retransmitMultiplier = setup.profile().retransmitMultiplier();
         this.broadcastsMax = setup.limits().broadcastsMax();
@@ -91,7 +95,7 @@ final class PacketSender {
     }
 
     /** Sends a user message in a datagram; returns false, and sends nothing, if it is too long. */
-    boolean tell(Entry to, Bytes payload) {
+    boolean sendUserMessage(Entry to, Bytes payload) {
         var message = codec.encode(new UserMessage(payload));
         if (!fits(message)) {
             return false;
@@ -102,11 +106,11 @@ final class PacketSender {
     }
 
     boolean hasGossip() {
-        return !news.isEmpty() || !broadcasts.isEmpty();
+        return !changeQueue.isEmpty() || !broadcasts.isEmpty();
     }
 
     int queued() {
-        return news.size() + broadcasts.size();
+        return changeQueue.size() + broadcasts.size();
     }
 
     long packets() {
@@ -131,7 +135,7 @@ final class PacketSender {
         }
         int limit = Formulas.retransmitLimit(retransmitMultiplier, table.size());
         int reserved = broadcasts.isEmpty() ? 0 : free / BROADCAST_SHARE;
-        int used = news.take(free - reserved, PacketCodec.PART_OVERHEAD, limit, parts);
+        int used = changeQueue.take(free - reserved, PacketCodec.PART_OVERHEAD, limit, parts);
         broadcasts.take(free - used, PacketCodec.PART_OVERHEAD, limit, parts);
     }
 

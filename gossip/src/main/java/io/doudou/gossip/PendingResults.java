@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class PendingResults {
 
-    private static final long SILENT = -1;
+    private static final long NO_RESPONSE = -1;
 
     private final Map<Long, CompletableFuture<Long>> pings = new HashMap<>();
     private volatile CompletableFuture<Boolean> leaveSpread = new CompletableFuture<>();
@@ -23,9 +23,9 @@ final class PendingResults {
     }
 
     void pinged(long number, long roundTripNanos) {
-        var asked = pings.remove(number);
-        if (asked != null) {
-            asked.complete(roundTripNanos);
+        var future = pings.remove(number);
+        if (future != null) {
+            future.complete(roundTripNanos);
         }
     }
 
@@ -39,13 +39,13 @@ final class PendingResults {
     }
 
     /** The member has rejoined, and may leave again. */
-    void anotherLeave() {
+    void resetLeave() {
         leaveSpread = new CompletableFuture<>();
     }
 
     /** Completes all pending futures as failed: no response, leave not spread. */
     void close() {
         leaveSpread.complete(false);
-        pings.values().forEach(ping -> ping.complete(SILENT));
+        pings.values().forEach(ping -> ping.complete(NO_RESPONSE));
     }
 }

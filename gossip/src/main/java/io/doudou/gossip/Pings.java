@@ -10,7 +10,7 @@ import java.util.Map;
 /** Pings that the application requested; they do not change any member. */
 final class Pings {
 
-    private static final long SILENT = -1;
+    private static final long NO_RESPONSE = -1;
 
     private final PacketSender packetSender;
     private final Timers timers;
@@ -18,9 +18,9 @@ final class Pings {
     private final Source source;
     private final Outlet outlet;
     private final long timeoutNanos;
-    private final Map<Long, Waiting> pending = new HashMap<>();
+    private final Map<Long, PendingPing> pending = new HashMap<>();
 
-    private record Waiting(long sentNanos, Timer timeout) {}
+    private record PendingPing(long sentNanos, Timer timeout) {}
 
     Pings(
             Profile profile,
@@ -39,9 +39,9 @@ final class Pings {
 
     /** Pings a member; returns the number that identifies the result. */
     long ping(long nowNanos, Entry entry) {
-        long own = begin(nowNanos, nowNanos + timeoutNanos);
-        packetSender.send(entry.address(), new Ping(own, entry.name(), source));
-        return own;
+        long pingSequence = begin(nowNanos, nowNanos + timeoutNanos);
+        packetSender.send(entry.address(), new Ping(pingSequence, entry.name(), source));
+        return pingSequence;
     }
 
     /** A ping of an unknown member, which fails soon. */
@@ -50,24 +50,24 @@ final class Pings {
     }
 
     private long begin(long nowNanos, long deadlineNanos) {
-        long own = sequence.next();
-        var timeout = new Timer(now -> end(own, SILENT));
-        pending.put(own, new Waiting(nowNanos, timeout));
+        long pingSequence = sequence.next();
+        var timeout = new Timer(now -> end(pingSequence, NO_RESPONSE));
+        pending.put(pingSequence, new PendingPing(nowNanos, timeout));
         timers.set(timeout, deadlineNanos);
-        return own;
+        return pingSequence;
     }
 
     /** Handles a response; ignores those that do not belong to these pings. */
-    void answered(long nowNanos, long answer) {
-        var waiting = pending.get(answer);
+    void onAck(long nowNanos, long ackSequence) {
+        var waiting = pending.get(ackSequence);
         if (waiting != null) {
             timers.cancel(waiting.timeout);
-            end(answer, nowNanos - waiting.sentNanos);
+            end(ackSequence, nowNanos - waiting.sentNanos);
         }
     }
 
-    private void end(long own, long roundTripNanos) {
-        pending.remove(own);
-        outlet.pinged(own, roundTripNanos);
+    private void end(long pingSequence, long roundTripNanos) {
+        pending.remove(pingSequence);
+        outlet.pinged(pingSequence, roundTripNanos);
     }
 }

@@ -53,7 +53,7 @@ final class Pipe {
         return incoming;
     }
 
-    void awaits(int operations) {
+    void interestOps(int operations) {
         if (key.isValid()) {
             key.interestOps(operations);
         }

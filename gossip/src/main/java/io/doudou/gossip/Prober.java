@@ -77,16 +77,16 @@ final class Prober {
     private final long untilNacksNanos;
 
     private final Timer tick = new Timer(this::tick);
-    private final Timer timeout = new Timer(this::unanswered);
+    private final Timer timeout = new Timer(this::onTimeout);
     private final Timer end = new Timer(this::end);
 
     // The current probe, if there is one.
     private @Nullable Entry target;
     private long incarnation;
-    private long number;
+    private long probeSequence;
     private long sentNanos;
-    private boolean answered;
-    private boolean answeredByStream;
+    private boolean acked;
+    private boolean ackedByStream;
     private boolean refused;
     private int nacksExpected;
     private int nacks;
@@ -114,7 +114,7 @@ final class Prober {
 
     /** Receives probe results other than changes of member state. */
     interface Listener {
-        void answered(Member member, long roundTripNanos);
+        void onAck(Member member, long roundTripNanos);
 
         void onlyByStream(Member member);
 
@@ -137,7 +137,7 @@ final class Prober {
     }
 
     /** Makes this member the next one to be probed. */
-    void hurry(Entry entry) {
+    void probeNext(Entry entry) {
         urgent = entry;
     }
 
@@ -149,16 +149,16 @@ final class Prober {
     }
 
     /** Handles a response; returns whether it belongs to a probe. */
-    boolean answered(long nowNanos, Ack ack) {
+    boolean onAck(long nowNanos, Ack ack) {
         var probed = target;
-        if (probed == null || ack.sequence() != number || answered) {
+        if (probed == null || ack.sequence() != probeSequence || acked) {
             return false;
         }
-        answered = true;
+        acked = true;
         if (timeout.isSet()) {
             roundTrips++;
             roundTripNanos += nowNanos - sentNanos;
-            parts.listener.answered(probed.member(), nowNanos - sentNanos);
+            parts.listener.onAck(probed.member(), nowNanos - sentNanos);
         }
         succeed(probed);
         if (missedTick) {
@@ -168,8 +168,8 @@ final class Prober {
     }
 
     /** Called when a helper got no response. */
-    void nacked(long sequence) {
-        if (target != null && sequence == number && nacks < nacksExpected) {
+    void onNack(long sequence) {
+        if (target != null && sequence == probeSequence && nacks < nacksExpected) {
             nacks++;
         }
     }
@@ -208,10 +208,12 @@ final class Prober {
     }
 
     private @Nullable Entry choose(long nowNanos) {
-        var hurried = urgent;
+        var prioritized = urgent;
         urgent = null;
-        if (hurried != null && mayProbe(hurried) && parts.table.find(hurried.name()) == hurried) {
-            return hurried;
+        if (prioritized != null
+                && mayProbe(prioritized)
+                && parts.table.find(prioritized.name()) == prioritized) {
+            return prioritized;
         }
         return parts.table.nextToProbe(
                 nowNanos, this::mayProbe, entry -> parts.listener.forgotten(nowNanos, entry));
@@ -224,16 +226,16 @@ final class Prober {
     private void probe(long nowNanos, Entry entry) {
         target = entry;
         incarnation = entry.incarnation();
-        number = parts.sequence.next();
+        probeSequence = parts.sequence.next();
         sentNanos = nowNanos;
-        answered = false;
-        answeredByStream = false;
+        acked = false;
+        ackedByStream = false;
         refused = false;
         nacksExpected = 0;
         nacks = 0;
         parts.timers.set(timeout, nowNanos + timeoutNanos);
         parts.timers.set(end, nowNanos + parts.awareness.scale(intervalNanos));
-        var ping = new Ping(number, entry.name(), source);
+        var ping = new Ping(probeSequence, entry.name(), source);
         if (entry.status() == Status.ALIVE) {
             parts.packetSender.send(entry.address(), ping);
         } else {
@@ -242,7 +244,7 @@ final class Prober {
         }
     }
 
-    private void unanswered(long nowNanos) {
+    private void onTimeout(long nowNanos) {
         var probed = target;
         if (probed == null) {
             return;
@@ -262,7 +264,8 @@ final class Prober {
             }
             parts.packetSender.send(
                     helper.address(),
-                    new IndirectPing(number, probed.name(), probed.address(), nacks, source));
+                    new IndirectPing(
+                            probeSequence, probed.name(), probed.address(), nacks, source));
         }
     }
 
@@ -271,20 +274,20 @@ final class Prober {
     }
 
     private void tryStream(long nowNanos, Entry probed) {
-        long asked = number;
-        long accused = incarnation;
-        long patience = setup.profile().quickEvidence() ? EVIDENCE_NANOS : 1;
+        long pingSequence = probeSequence;
+        long suspectIncarnation = incarnation;
+        long minWaitNanos = setup.profile().quickEvidence() ? EVIDENCE_NANOS : 1;
         parts.streams.open(
                 probed.address(),
-                new Ping(asked, probed.name(), source),
-                Math.max(end.atNanos(), nowNanos + patience),
-                new Streams.End() {
+                new Ping(pingSequence, probed.name(), source),
+                Math.max(end.atNanos(), nowNanos + minWaitNanos),
+                new Streams.StreamCallback() {
                     @Override
-                    public void answered(long nowNanos, StreamMessage answer) {
-                        if (asked == number
-                                && answer instanceof Ack ack
-                                && ack.sequence() == asked) {
-                            answeredByStream = true;
+                    public void onAck(long nowNanos, StreamMessage response) {
+                        if (pingSequence == probeSequence
+                                && response instanceof Ack ack
+                                && ack.sequence() == pingSequence) {
+                            ackedByStream = true;
                         }
                     }
 
@@ -293,10 +296,10 @@ final class Prober {
                         if (why != StreamFailure.REFUSED) {
                             return;
                         }
-                        if (target == probed && asked == number) {
+                        if (target == probed && pingSequence == probeSequence) {
                             refused(nowNanos);
                         } else {
-                            refusedLate(nowNanos, probed, accused);
+                            refusedLate(nowNanos, probed, suspectIncarnation);
                         }
                     }
                 });
@@ -315,10 +318,10 @@ final class Prober {
     }
 
     /** The connection was refused after the probe had failed, which counts the same. */
-    private void refusedLate(long nowNanos, Entry probed, long accused) {
-        if (setup.profile().quickEvidence() && isAccused(probed, accused)) {
+    private void refusedLate(long nowNanos, Entry probed, long suspectIncarnation) {
+        if (setup.profile().quickEvidence() && isStillSuspect(probed, suspectIncarnation)) {
             probed.refusals++;
-            weigh(nowNanos, probed, accused);
+            evaluateRefusals(nowNanos, probed, suspectIncarnation);
             if (target == null && urgent != null) {
                 next(nowNanos);
             }
@@ -330,7 +333,7 @@ final class Prober {
         if (probed == null) {
             return;
         }
-        if (answeredByStream) {
+        if (ackedByStream) {
             parts.listener.onlyByStream(probed.member());
             succeed(probed);
         } else {
@@ -361,23 +364,23 @@ final class Prober {
             probed.refusals++;
         }
         if (setup.profile().quickEvidence() && probed.refusals > 0) {
-            weigh(nowNanos, probed, incarnation);
+            evaluateRefusals(nowNanos, probed, incarnation);
         }
     }
 
-    private void weigh(long nowNanos, Entry probed, long accused) {
-        if (!isAccused(probed, accused) || probed.refusesThoughAlive) {
+    private void evaluateRefusals(long nowNanos, Entry probed, long suspectIncarnation) {
+        if (!isStillSuspect(probed, suspectIncarnation) || probed.refusesThoughAlive) {
             return;
         }
         if (probed.refusals >= REFUSALS_NEEDED) {
-            parts.rules.dead(nowNanos, new Dead(accused, probed.name(), ownName));
+            parts.rules.dead(nowNanos, new Dead(suspectIncarnation, probed.name(), ownName));
         } else {
             urgent = probed;
         }
     }
 
     /** Whether the suspicion of the failed probe is still not refuted. */
-    private static boolean isAccused(Entry probed, long accused) {
-        return probed.status() == Status.SUSPECT && probed.incarnation() == accused;
+    private static boolean isStillSuspect(Entry probed, long suspectIncarnation) {
+        return probed.status() == Status.SUSPECT && probed.incarnation() == suspectIncarnation;
     }
 }

@@ -12,15 +12,15 @@ import java.util.Arrays;
  */
 final class Ranking {
 
-    private static final int CAPACITY_AT_FIRST = 8;
+    private static final int INITIAL_CAPACITY = 8;
 
     /** Fills free places, so that removed items can be garbage collected. */
-    private static final Item NOTHING = new Item(0, 0);
+    private static final Item PLACEHOLDER = new Item(0, 0);
 
-    private Item[] items = new Item[CAPACITY_AT_FIRST];
+    private Item[] items = new Item[INITIAL_CAPACITY];
     // Items are sorted by the lowest rank first, and of those by the highest id.
-    private long[] ranks = new long[CAPACITY_AT_FIRST];
-    private long[] ids = new long[CAPACITY_AT_FIRST];
+    private long[] ranks = new long[INITIAL_CAPACITY];
+    private long[] ids = new long[INITIAL_CAPACITY];
     private int size;
     // The shortest item; most packets end with less space than any item needs.
     private int lengthMin = Integer.MAX_VALUE;
@@ -57,17 +57,17 @@ final class Ranking {
         return size;
     }
 
-    Item get(int place) {
-        return items[place];
+    Item get(int index) {
+        return items[index];
     }
 
     void add(Item item) {
         if (size == items.length) {
             resize(2 * size);
         }
-        int place = find(item.rank(), item.id, 0);
-        shift(place, place + 1, size - place);
-        put(place, item);
+        int index = find(item.rank(), item.id, 0);
+        shift(index, index + 1, size - index);
+        put(index, item);
         size++;
         lengthMin = Math.min(lengthMin, item.length);
     }
@@ -77,21 +77,21 @@ final class Ranking {
     }
 
     /** Removes the item at this position; all behind it move forward. */
-    void remove(int place) {
-        shift(place + 1, place, size - place - 1);
-        items[--size] = NOTHING;
+    void remove(int index) {
+        shift(index + 1, index, size - index - 1);
+        items[--size] = PLACEHOLDER;
         if (size == 0) {
             lengthMin = Integer.MAX_VALUE;
-            resize(CAPACITY_AT_FIRST);
+            resize(INITIAL_CAPACITY);
         }
     }
 
     /** The item at this position was sent once more, so it moves behind all that were sent less. */
-    void demote(int place) {
-        var item = items[place];
+    void demote(int index) {
+        var item = items[index];
         item.transmits++;
-        int next = find(item.rank(), item.id, place + 1) - 1;
-        shift(place + 1, place, next - place);
+        int next = find(item.rank(), item.id, index + 1) - 1;
+        shift(index + 1, index, next - index);
         put(next, item);
     }
 
@@ -100,12 +100,12 @@ final class Ranking {
      * there is none.
      */
     int fitting(int from, int lengthMax) {
-        int place = lengthMax < lengthMin ? size : from;
-        while (place < size && items[place].length > lengthMax) {
+        int index = lengthMax < lengthMin ? size : from;
+        while (index < size && items[index].length > lengthMax) {
             // Skips this rank if no item of it is short enough.
-            place = find(rank(items[place].transmits, lengthMax), Long.MAX_VALUE, place);
+            index = find(rank(items[index].transmits, lengthMax), Long.MAX_VALUE, index);
         }
-        return place;
+        return index;
     }
 
     private static long rank(int transmits, int length) {
@@ -133,10 +133,10 @@ final class Ranking {
         System.arraycopy(ids, from, ids, to, count);
     }
 
-    private void put(int place, Item item) {
-        items[place] = item;
-        ranks[place] = item.rank();
-        ids[place] = item.id;
+    private void put(int index, Item item) {
+        items[index] = item;
+        ranks[index] = item.rank();
+        ids[index] = item.id;
     }
 
     private void resize(int capacity) {

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 final class Reconnector {
 
     /** Up to this many members search at the full rate. */
-    private static final int LOOKING_AT_FULL_RATE = 10;
+    private static final int FULL_RATE_MEMBERS = 10;
 
     /** A dead member is tried at the full rate for this long; one that left, only rarely. */
     private static final long FRESH_NANOS = Duration.ofMinutes(10).toNanos();
@@ -44,7 +44,7 @@ final class Reconnector {
     private static final long RESTART_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** How many addresses are tried at a time while members may be restarting. */
-    private static final int RESTARTS_PER_LOOK = 3;
+    private static final int RESTARTS_PER_ATTEMPT = 3;
 
     private static final long STALE_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -55,22 +55,22 @@ final class Reconnector {
     private final Address ownAddress;
     private final long intervalNanos;
     private final int rememberedMax;
-    private final Timer timer = new Timer(this::look);
+    private final Timer timer = new Timer(this::reconnect);
 
-    private final Map<Address, Absent> absent = new LinkedHashMap<>();
+    private final Map<Address, FormerMember> absent = new LinkedHashMap<>();
     private List<Address> seeds = List.of();
 
     /** The collaborators of this class. */
     record Parts(MemberTable table, StateRules rules, Exchanges exchanges, Timers timers) {}
 
     /** The address of a former member. */
-    private static final class Absent {
+    private static final class FormerMember {
         final String name;
         final long sinceNanos;
         final boolean left;
         long nextNanos;
 
-        Absent(String name, long sinceNanos, boolean left) {
+        FormerMember(String name, long sinceNanos, boolean left) {
             this.name = name;
             this.sinceNanos = sinceNanos;
             this.left = left;
@@ -111,7 +111,7 @@ final class Reconnector {
 
     private void found(Member member) {
         absent.remove(member.address());
-        absent.values().removeIf(place -> place.name.equals(member.name()));
+        absent.values().removeIf(former -> former.name.equals(member.name()));
     }
 
     private void remember(long nowNanos, Member member, boolean left) {
@@ -121,14 +121,14 @@ final class Reconnector {
             absent.remove(absent.keySet().iterator().next());
         }
         if (!address.equals(ownAddress)) {
-            absent.put(address, new Absent(member.name(), nowNanos, left));
+            absent.put(address, new FormerMember(member.name(), nowNanos, left));
             parts.timers.set(timer, Math.min(timer.atNanos(), nextNanos(nowNanos)));
         }
     }
 
     private long nextNanos(long nowNanos) {
         var interval = intervalNanos;
-        if (!startingAnew(nowNanos).isEmpty()) {
+        if (!restarting(nowNanos).isEmpty()) {
             interval = Math.min(interval, RESTART_INTERVAL_NANOS);
         }
         return nowNanos + interval / 2 + random.nextLong(interval);
@@ -138,17 +138,17 @@ final class Reconnector {
      * Addresses of members that went away a short time ago and would not find the cluster by
      * themselves.
      */
-    private List<Address> startingAnew(long nowNanos) {
+    private List<Address> restarting(long nowNanos) {
         var hasSeed = seeds.isEmpty() || seeds.stream().anyMatch(this::isPresent);
-        var places = new ArrayList<Address>();
+        var candidates = new ArrayList<Address>();
         absent.forEach(
-                (address, place) -> {
-                    var isRecent = nowNanos - place.sinceNanos < RESTART_NANOS;
+                (address, former) -> {
+                    var isRecent = nowNanos - former.sinceNanos < RESTART_NANOS;
                     if (isRecent && (!hasSeed || seeds.contains(address))) {
-                        places.add(address);
+                        candidates.add(address);
                     }
                 });
-        return places;
+        return candidates;
     }
 
     private boolean isPresent(Address seed) {
@@ -156,7 +156,7 @@ final class Reconnector {
         return seed.equals(ownAddress) || (entry != null && entry.isPresent());
     }
 
-    private void look(long nowNanos) {
+    private void reconnect(long nowNanos) {
         parts.timers.set(timer, nextNanos(nowNanos));
         if (parts.rules.isLeaving()) {
             return;
@@ -165,51 +165,51 @@ final class Reconnector {
             // Another node has recently claimed this node's name; the claim may be gone by now.
             parts.exchanges.exchangeWithRandomMember(nowNanos);
         }
-        absent.values().removeIf(place -> nowNanos - place.sinceNanos > FORGOTTEN_NANOS);
-        var startingAnew = startingAnew(nowNanos);
-        if (!startingAnew.isEmpty()) {
-            tryOf(nowNanos, startingAnew, RESTARTS_PER_LOOK);
+        absent.values().removeIf(former -> nowNanos - former.sinceNanos > FORGOTTEN_NANOS);
+        var restarting = restarting(nowNanos);
+        if (!restarting.isEmpty()) {
+            tryRandom(nowNanos, restarting, RESTARTS_PER_ATTEMPT);
         } else {
-            tryOf(nowNanos, places(nowNanos), 1);
+            tryRandom(nowNanos, candidates(nowNanos), 1);
         }
     }
 
-    private void tryOf(long nowNanos, List<Address> places, int count) {
-        if (places.isEmpty() || !itIsMyTurn()) {
+    private void tryRandom(long nowNanos, List<Address> candidates, int count) {
+        if (candidates.isEmpty() || !itIsMyTurn()) {
             return;
         }
-        for (int i = 0; i < count && !places.isEmpty(); i++) {
-            var place = places.remove(random.nextInt(places.size()));
-            tried(nowNanos, place);
-            parts.exchanges.join(nowNanos, place);
+        for (int i = 0; i < count && !candidates.isEmpty(); i++) {
+            var address = candidates.remove(random.nextInt(candidates.size()));
+            tried(nowNanos, address);
+            parts.exchanges.join(nowNanos, address);
         }
     }
 
-    private List<Address> places(long nowNanos) {
-        var places = new ArrayList<Address>();
+    private List<Address> candidates(long nowNanos) {
+        var candidates = new ArrayList<Address>();
         for (var seed : seeds) {
             if (!isPresent(seed)) {
-                places.add(seed);
+                candidates.add(seed);
             }
         }
         absent.forEach(
-                (address, place) -> {
-                    if (place.nextNanos <= nowNanos && !places.contains(address)) {
-                        places.add(address);
+                (address, former) -> {
+                    if (former.nextNanos <= nowNanos && !candidates.contains(address)) {
+                        candidates.add(address);
                     }
                 });
-        return places;
+        return candidates;
     }
 
     private boolean itIsMyTurn() {
-        return random.nextInt(Math.max(1, parts.table.present())) < LOOKING_AT_FULL_RATE;
+        return random.nextInt(Math.max(1, parts.table.present())) < FULL_RATE_MEMBERS;
     }
 
     private void tried(long nowNanos, Address address) {
-        var place = absent.get(address);
-        if (place != null) {
-            boolean fresh = !place.left && nowNanos - place.sinceNanos < FRESH_NANOS;
-            place.nextNanos = nowNanos + (fresh ? 0 : STALE_PAUSE_NANOS);
+        var former = absent.get(address);
+        if (former != null) {
+            boolean fresh = !former.left && nowNanos - former.sinceNanos < FRESH_NANOS;
+            former.nextNanos = nowNanos + (fresh ? 0 : STALE_PAUSE_NANOS);
         }
     }
 }

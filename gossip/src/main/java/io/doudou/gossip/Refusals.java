@@ -23,7 +23,7 @@ final class Refusals {
         log.warnOnce(
                 why + " " + from,
                 "%s from %s was dropped: %s%s"
-                        .formatted(what, from, why.sentence(), LogMessages.cure(why)));
+                        .formatted(what, from, why.sentence(), LogMessages.settingHint(why)));
     }
 
     /** A snapshot with every reason in it. */

@@ -28,7 +28,7 @@ final class Relays {
      *
      * @param sequence the sequence number of the requesting member
      */
-    private record Relay(Address asker, long sequence, Timer timeout) {}
+    private record Relay(Address requester, long sequence, Timer timeout) {}
 
     /**
      * @param source where responses to these pings go
@@ -50,32 +50,32 @@ final class Relays {
     /**
      * Pings the target; the requesting member gets the response, or a message that there was none.
      */
-    void ask(long nowNanos, Address asker, Address target, IndirectPing request) {
+    void relay(long nowNanos, Address requester, Address target, IndirectPing request) {
         if (pending.size() >= relaysMax) {
             return;
         }
-        long own = sequence.next();
-        var timeout = new Timer(now -> silent(own, request.nackWanted()));
-        pending.put(own, new Relay(asker, request.sequence(), timeout));
+        long pingSequence = sequence.next();
+        var timeout = new Timer(now -> onTimeout(pingSequence, request.nackWanted()));
+        pending.put(pingSequence, new Relay(requester, request.sequence(), timeout));
         timers.set(timeout, nowNanos + timeoutNanos);
-        packetSender.send(target, new Ping(own, request.node(), source));
+        packetSender.send(target, new Ping(pingSequence, request.node(), source));
     }
 
     /** Handles a response; returns whether it belongs to such a ping. */
-    boolean answered(long answer) {
-        var relay = pending.remove(answer);
+    boolean onAck(long ackSequence) {
+        var relay = pending.remove(ackSequence);
         if (relay == null) {
             return false;
         }
         timers.cancel(relay.timeout);
-        packetSender.send(relay.asker, new Ack(relay.sequence, Bytes.NIL));
+        packetSender.send(relay.requester, new Ack(relay.sequence, Bytes.NIL));
         return true;
     }
 
-    private void silent(long own, boolean nackWanted) {
-        var relay = pending.remove(own);
+    private void onTimeout(long pingSequence, boolean nackWanted) {
+        var relay = pending.remove(pingSequence);
         if (relay != null && nackWanted) {
-            packetSender.send(relay.asker, new Nack(relay.sequence));
+            packetSender.send(relay.requester, new Nack(relay.sequence));
         }
     }
 }

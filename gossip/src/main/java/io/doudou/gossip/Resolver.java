@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  */
 final class Resolver {
 
-    private static final Duration FRESH = Duration.ofSeconds(15);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(15);
 
     /** How soon a name that did not resolve is tried again. */
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -33,23 +33,23 @@ final class Resolver {
     private static final int NAMES_MAX = 4096;
 
     private final Ticker ticker;
-    private final Names names;
+    private final NameLookup names;
     private final Executor loop;
-    private final Map<String, Answer> answers = new HashMap<>();
-    private final Map<String, List<Consumer<List<InetAddress>>>> asked = new HashMap<>();
+    private final Map<String, CacheEntry> cache = new HashMap<>();
+    private final Map<String, List<Consumer<List<InetAddress>>>> pending = new HashMap<>();
 
     /** Resolves host names. */
-    interface Names {
+    interface NameLookup {
         /** Looks up all addresses of a name, best first; empty when it has none. Blocks. */
         List<InetAddress> addresses(String name);
     }
 
-    private record Answer(List<InetAddress> addresses, long untilNanos) {}
+    private record CacheEntry(List<InetAddress> addresses, long untilNanos) {}
 
     /**
      * @param loop runs tasks on the event loop
      */
-    Resolver(Ticker ticker, Names names, Executor loop) {
+    Resolver(Ticker ticker, NameLookup names, Executor loop) {
         this.ticker = ticker;
         this.names = names;
         this.loop = loop;
@@ -59,61 +59,61 @@ final class Resolver {
      * Passes on the addresses of a name, best first; empty when it does not resolve. At once when
      * they are cached, else in a later round of the loop.
      */
-    void resolve(String name, Consumer<List<InetAddress>> then) {
-        resolve(name, false, then);
+    void resolve(String name, Consumer<List<InetAddress>> callback) {
+        resolve(name, false, callback);
     }
 
     /**
      * Like {@link #resolve(String, Consumer)}.
      *
-     * @param isAnew whether to look up the name again although it is cached
+     * @param refresh whether to look up the name again although it is cached
      */
-    void resolve(String name, boolean isAnew, Consumer<List<InetAddress>> then) {
-        var known = answers.get(name);
-        if (known == null || isAnew) {
-            ask(name, then);
+    void resolve(String name, boolean refresh, Consumer<List<InetAddress>> callback) {
+        var cached = cache.get(name);
+        if (cached == null || refresh) {
+            lookUp(name, callback);
             return;
         }
-        if (known.untilNanos - ticker.nanos() < 0) {
-            ask(name, addresses -> {});
+        if (cached.untilNanos - ticker.nanos() < 0) {
+            lookUp(name, addresses -> {});
         }
-        then.accept(known.addresses);
+        callback.accept(cached.addresses);
     }
 
-    private void ask(String name, Consumer<List<InetAddress>> then) {
-        var waiting = asked.get(name);
+    private void lookUp(String name, Consumer<List<InetAddress>> callback) {
+        var waiting = pending.get(name);
         if (waiting != null) {
-            waiting.add(then);
+            waiting.add(callback);
             return;
         }
-        if (asked.size() + answers.size() >= NAMES_MAX) {
-            answers.clear();
+        if (pending.size() + cache.size() >= NAMES_MAX) {
+            cache.clear();
         }
-        asked.put(name, new ArrayList<>(List.of(then)));
+        pending.put(name, new ArrayList<>(List.of(callback)));
         Thread.startVirtualThread(
                 () -> {
                     var addresses = names.addresses(name);
                     try {
-                        loop.execute(() -> answered(name, addresses));
+                        loop.execute(() -> onResolved(name, addresses));
                     } catch (RejectedExecutionException closed) {
                         // The loop has ended.
                     }
                 });
     }
 
-    private void answered(String name, List<InetAddress> addresses) {
-        var known = answers.get(name);
-        var kept = addresses.isEmpty() && known != null ? known.addresses : addresses;
-        var wait = addresses.isEmpty() ? RETRY : FRESH;
-        answers.put(name, new Answer(kept, ticker.nanos() + wait.toNanos()));
-        var waiting = asked.remove(name);
+    private void onResolved(String name, List<InetAddress> addresses) {
+        var cached = cache.get(name);
+        var kept = addresses.isEmpty() && cached != null ? cached.addresses : addresses;
+        var wait = addresses.isEmpty() ? RETRY : CACHE_TTL;
+        cache.put(name, new CacheEntry(kept, ticker.nanos() + wait.toNanos()));
+        var waiting = pending.remove(name);
         if (waiting != null) {
-            waiting.forEach(then -> then.accept(kept));
+            waiting.forEach(callback -> callback.accept(kept));
         }
     }
 
     /** Resolves names as the operating system does. */
-    static Names ofSystem(boolean prefersIp4) {
+    static NameLookup ofSystem(boolean prefersIp4) {
         return name -> addresses(name, prefersIp4);
     }
 

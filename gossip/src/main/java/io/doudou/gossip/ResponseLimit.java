@@ -10,7 +10,7 @@ final class ResponseLimit {
 
     private final int perSecond;
     private long secondBeganNanos;
-    private int answered;
+    private int responses;
     private long unanswered;
     private boolean began;
 
@@ -23,11 +23,11 @@ final class ResponseLimit {
         if (!began || nowNanos - secondBeganNanos >= SECOND_NANOS) {
             began = true;
             secondBeganNanos = nowNanos;
-            answered = 0;
+            responses = 0;
         }
-        boolean may = answered < perSecond;
+        boolean may = responses < perSecond;
         if (may) {
-            answered++;
+            responses++;
         } else {
             unanswered++;
         }

@@ -27,11 +27,11 @@ import java.util.function.Consumer;
 final class SeedJoiner {
 
     /** Requests the list of the other side, and sends none. */
-    private static final PushPull LOOK = new PushPull(false, List.of(), Bytes.NIL);
+    private static final PushPull LIST_REQUEST = new PushPull(false, List.of(), Bytes.NIL);
 
-    private static final Duration VISIT_PAUSE = Duration.ofMillis(500);
+    private static final Duration REJOIN_PAUSE = Duration.ofMillis(500);
 
-    private final Newcomer newcomer;
+    private final JoiningMember joiningMember;
     private final Connections connections;
     private final Executor loop;
     private final Ticker ticker;
@@ -51,14 +51,14 @@ final class SeedJoiner {
     private long notBeforeNanos;
 
     /** The member that joins. */
-    interface Newcomer {
+    interface JoiningMember {
         boolean isAlone();
 
         /**
          * Adopts the dialect of another member if that is allowed; returns whether both now use the
          * same one.
          */
-        boolean agrees(PushPull exchange, InetSocketAddress with);
+        boolean negotiateDialect(PushPull exchange, InetSocketAddress with);
 
         void join(InetSocketAddress seed);
 
@@ -67,12 +67,12 @@ final class SeedJoiner {
     }
 
     SeedJoiner(
-            Newcomer newcomer,
+            JoiningMember joiningMember,
             Connections connections,
             Executor loop,
             Ticker ticker,
             ClusterLog log) {
-        this.newcomer = newcomer;
+        this.joiningMember = joiningMember;
         this.connections = connections;
         this.loop = loop;
         this.ticker = ticker;
@@ -108,21 +108,21 @@ final class SeedJoiner {
         var addresses = seeds.others();
         latest = addresses;
         // The first member of a cluster may be its only seed.
-        if (addresses.isEmpty() && !seeds.includesSelf() && newcomer.isAlone()) {
+        if (addresses.isEmpty() && !seeds.includesSelf() && joiningMember.isAlone()) {
             log.warnOnce(
                     "seeds", "no seed (GDD_MEM_SEED) resolves to an address; it is tried again");
         }
         beginFirstRound(addresses);
         // A node that others found first knows members, but still has to reach a seed once.
-        if (newcomer.isAlone() || !joined.isDone()) {
-            addresses.forEach(seed -> meet(seed, why -> noAnswer(seed, why)));
+        if (joiningMember.isAlone() || !joined.isDone()) {
+            addresses.forEach(seed -> fetchList(seed, why -> noResponse(seed, why)));
         } else {
             remember();
         }
     }
 
     private void remember() {
-        newcomer.remember(latest.stream().filter(seed -> !foreign.contains(seed)).toList());
+        joiningMember.remember(latest.stream().filter(seed -> !foreign.contains(seed)).toList());
     }
 
     /** Lets the start wait only until all seeds have failed once. */
@@ -143,8 +143,8 @@ final class SeedJoiner {
         }
     }
 
-    private void noAnswer(InetSocketAddress seed, StreamFailure why) {
-        log.warnOnce("seed " + seed + why, LogMessages.noAnswer(seed, why));
+    private void noResponse(InetSocketAddress seed, StreamFailure why) {
+        log.warnOnce("seed " + seed + why, LogMessages.noResponse(seed, why));
         failed(seed);
     }
 
@@ -152,23 +152,23 @@ final class SeedJoiner {
      * Joins through a member that knows this node, while this node knows no other. Any host can
      * claim that, so it is rate-limited, and a failed connection is not logged.
      */
-    void visit(InetSocketAddress member) {
-        if (newcomer.isAlone() && ticker.nanos() - notBeforeNanos >= 0) {
-            notBeforeNanos = ticker.nanos() + VISIT_PAUSE.toNanos();
-            meet(member, why -> {});
+    void rejoinThrough(InetSocketAddress member) {
+        if (joiningMember.isAlone() && ticker.nanos() - notBeforeNanos >= 0) {
+            notBeforeNanos = ticker.nanos() + REJOIN_PAUSE.toNanos();
+            fetchList(member, why -> {});
         }
     }
 
-    private void meet(InetSocketAddress seed, Consumer<StreamFailure> onFailure) {
+    private void fetchList(InetSocketAddress seed, Consumer<StreamFailure> onFailure) {
         var deadline = ticker.nanos() + connections.timeoutNanos();
         connections.open(
                 seed,
-                LOOK,
+                LIST_REQUEST,
                 deadline,
-                new OpenedConnection.End() {
+                new OpenedConnection.ConnectionCallback() {
                     @Override
-                    public void answered(@Nullable StreamMessage answer) {
-                        loop.execute(() -> looked(seed, answer));
+                    public void onResponse(@Nullable StreamMessage response) {
+                        loop.execute(() -> onListResponse(seed, response));
                     }
 
                     @Override
@@ -178,23 +178,23 @@ final class SeedJoiner {
                 });
     }
 
-    private void looked(InetSocketAddress seed, @Nullable StreamMessage answer) {
-        switch (answer) {
-            case PushPull exchange when newcomer.agrees(exchange, seed) -> {
+    private void onListResponse(InetSocketAddress seed, @Nullable StreamMessage response) {
+        switch (response) {
+            case PushPull exchange when joiningMember.negotiateDialect(exchange, seed) -> {
                 foreign.remove(seed);
-                newcomer.join(seed);
+                joiningMember.join(seed);
             }
             case PushPull exchange -> {
                 foreign.add(seed);
                 failed(seed);
             }
-            case ErrorReply error -> disappoint(seed, "refuses: " + error.text());
-            case null, default -> disappoint(seed, "responds with something else");
+            case ErrorReply error -> warnAndFail(seed, "refuses: " + error.text());
+            case null, default -> warnAndFail(seed, "responds with something else");
         }
     }
 
-    private void disappoint(InetSocketAddress seed, String how) {
-        log.warnOnce("seed " + seed, "seed " + LogMessages.text(seed) + " " + how);
+    private void warnAndFail(InetSocketAddress seed, String reason) {
+        log.warnOnce("seed " + seed, "seed " + LogMessages.text(seed) + " " + reason);
         failed(seed);
     }
 }

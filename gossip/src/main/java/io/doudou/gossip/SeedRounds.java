@@ -22,10 +22,10 @@ final class SeedRounds {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
     /** The longest pause between two tries while there is no response. */
-    private static final Duration LAST_PAUSE = Duration.ofSeconds(4);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
 
     /** How often seeds are resolved while other members are known. */
-    private static final Duration CALM_PAUSE = Duration.ofSeconds(10);
+    private static final Duration STEADY_PAUSE = Duration.ofSeconds(10);
 
     /** How often they are resolved after one went away, and for how long. */
     private static final Duration SEARCH_PAUSE = Duration.ofSeconds(1);
@@ -93,14 +93,14 @@ final class SeedRounds {
         if (isAlone) {
             pause = longer(pause);
         } else {
-            pause = isSearching() ? SEARCH_PAUSE : CALM_PAUSE;
+            pause = isSearching() ? SEARCH_PAUSE : STEADY_PAUSE;
         }
         nextNanos = nowNanos + pause.toNanos();
         begin();
     }
 
     /** No other member is left: begins a round soon. */
-    void hurry() {
+    void retrySoon() {
         pause = FIRST_PAUSE;
         nextNanos = Math.min(nextNanos, ticker.nanos() + pause.toNanos());
     }
@@ -118,11 +118,11 @@ final class SeedRounds {
     }
 
     private static Duration longer(Duration pause) {
-        if (pause.compareTo(LAST_PAUSE) > 0) {
+        if (pause.compareTo(MAX_PAUSE) > 0) {
             return FIRST_PAUSE;
         }
         var twice = pause.multipliedBy(2);
-        return twice.compareTo(LAST_PAUSE) > 0 ? LAST_PAUSE : twice;
+        return twice.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : twice;
     }
 
     private void begin() {

@@ -23,7 +23,7 @@ final class SourceRates {
     private long beganNanos;
 
     /** Sets the addresses of known members. */
-    void know(Set<InetAddress> members) {
+    void setMembers(Set<InetAddress> members) {
         this.members = members;
     }
 

@@ -81,24 +81,24 @@ final class StateRules {
 
     private final String ownName;
     private boolean leaving;
-    private boolean othersKnow;
+    private boolean gossipSuppressed;
     private long refutations;
     private long suspicions;
     private long incompatible;
     private long conflictOnSelfNanos = Long.MIN_VALUE;
-    private long conflictToldNanos = Long.MIN_VALUE;
-    private String conflictTold = "";
+    private long conflictReportedNanos = Long.MIN_VALUE;
+    private String conflictReportedName = "";
     private boolean hasOutbid;
 
     /**
      * The collaborators of this class.
      *
-     * @param news the queue of changes to gossip
+     * @param changeQueue the queue of changes to gossip
      * @param changes receives the changes for the application, in order
      */
     record Parts(
             MemberTable table,
-            BroadcastQueue news,
+            BroadcastQueue changeQueue,
             Awareness awareness,
             Timers timers,
             Changes changes) {}
@@ -135,7 +135,7 @@ final class StateRules {
         var alive = withPort(received);
         var entry = parts.table.find(alive.node());
         boolean own = alive.node().equals(ownName);
-        boolean known = !own && entry != null && saysNothingNew(entry, alive);
+        boolean known = !own && entry != null && isStale(entry, alive);
         if (known || (own && leaving) || refused(alive)) {
             return false;
         }
@@ -168,10 +168,10 @@ final class StateRules {
             return true;
         }
         suspicions++;
-        tell(suspect.node(), suspect, BroadcastQueue.Finished.IGNORED);
+        gossip(suspect.node(), suspect, BroadcastQueue.Finished.IGNORED);
         entry.incarnation(suspect.incarnation());
         parts.table.status(entry, Status.SUSPECT, nowNanos);
-        doubt(nowNanos, entry, suspect.from());
+        startSuspicion(nowNanos, entry, suspect.from());
         parts.changes.changed(nowNanos, new MemberSuspected(entry.member()));
         return true;
     }
@@ -191,23 +191,28 @@ final class StateRules {
     }
 
     /** Applies one entry of another member's list. Its dead members are only suspects here. */
-    boolean merge(long nowNanos, NodeState line) {
-        if (line.name().equals(ownName) && isElsewhere(line.address())) {
+    boolean merge(long nowNanos, NodeState nodeState) {
+        if (nodeState.name().equals(ownName) && isElsewhere(nodeState.address())) {
             conflictOnSelfNanos = nowNanos;
         }
-        return switch (line.status()) {
+        return switch (nodeState.status()) {
             case ALIVE ->
                     alive(
                             nowNanos,
                             new Alive(
-                                    line.incarnation(),
-                                    line.name(),
-                                    line.address(),
-                                    line.meta(),
-                                    line.versions()));
+                                    nodeState.incarnation(),
+                                    nodeState.name(),
+                                    nodeState.address(),
+                                    nodeState.meta(),
+                                    nodeState.versions()));
             case SUSPECT, DEAD ->
-                    suspect(nowNanos, new Suspect(line.incarnation(), line.name(), ownName));
-            case LEFT -> dead(nowNanos, new Dead(line.incarnation(), line.name(), line.name()));
+                    suspect(
+                            nowNanos,
+                            new Suspect(nodeState.incarnation(), nodeState.name(), ownName));
+            case LEFT ->
+                    dead(
+                            nowNanos,
+                            new Dead(nodeState.incarnation(), nodeState.name(), nodeState.name()));
         };
     }
 
@@ -219,19 +224,19 @@ final class StateRules {
     }
 
     /** Applies changes that others know already, and gossips only those about this node. */
-    int untold(IntSupplier step) {
-        othersKnow = true;
+    int withoutGossip(IntSupplier step) {
+        gossipSuppressed = true;
         try {
             return step.getAsInt();
         } finally {
-            othersKnow = false;
+            gossipSuppressed = false;
         }
     }
 
     /**
      * Extends all suspicions after this process was suspended and could not receive refutations.
      */
-    void stoodStill(long nanos) {
+    void extendSuspicions(long nanos) {
         parts.table.forEach(
                 entry -> {
                     var suspicion = entry.suspicion();
@@ -274,7 +279,7 @@ final class StateRules {
     // ---- alive
 
     /** Most messages of a busy cluster change nothing, and are not processed any further. */
-    private static boolean saysNothingNew(Entry entry, Alive alive) {
+    private static boolean isStale(Entry entry, Alive alive) {
         return alive.incarnation() <= entry.incarnation()
                 && alive.address().equals(entry.address());
     }
@@ -299,7 +304,7 @@ final class StateRules {
             return true;
         }
         var ours = setup.self().versions();
-        if (!admission.understands(alive.versions(), ours)) {
+        if (!admission.isCompatible(alive.versions(), ours)) {
             incompatible++;
             parts.changes.noticed(new VersionsDiffer(alive.node(), alive.versions(), ours));
             return true;
@@ -335,12 +340,12 @@ final class StateRules {
         } else {
             parts.changes.contested(nowNanos, entry, claim);
         }
-        boolean told =
-                conflictTold.equals(entry.name())
-                        && nowNanos - conflictToldNanos < CONFLICT_SILENCE_NANOS;
-        if (!told) {
-            conflictTold = entry.name();
-            conflictToldNanos = nowNanos;
+        boolean reported =
+                conflictReportedName.equals(entry.name())
+                        && nowNanos - conflictReportedNanos < CONFLICT_SILENCE_NANOS;
+        if (!reported) {
+            conflictReportedName = entry.name();
+            conflictReportedNanos = nowNanos;
             parts.changes.noticed(new NameConflict(entry.member(), claim.address()));
         }
     }
@@ -355,7 +360,7 @@ final class StateRules {
         if (mayReturn && !hasOutbid && own.incarnation() <= incarnation) {
             hasOutbid = true;
             own.incarnation(incarnation + 1);
-            tell(ownName, own.alive(), BroadcastQueue.Finished.IGNORED);
+            gossip(ownName, own.alive(), BroadcastQueue.Finished.IGNORED);
         }
     }
 
@@ -383,8 +388,8 @@ final class StateRules {
     private void accept(long nowNanos, Entry entry, Alive alive) {
         forgetSuspicion(entry);
         var before = entry.member();
-        tell(alive.node(), alive, BroadcastQueue.Finished.IGNORED);
-        parts.table.describe(entry, alive);
+        gossip(alive.node(), alive, BroadcastQueue.Finished.IGNORED);
+        parts.table.update(entry, alive);
         entry.refusals = 0;
         entry.isProvenGone = false;
         if (entry.status() != Status.ALIVE) {
@@ -409,16 +414,16 @@ final class StateRules {
             return false;
         }
         parts.timers.set(running.timer(), running.endNanos());
-        tell(suspect.node(), suspect, BroadcastQueue.Finished.IGNORED);
+        gossip(suspect.node(), suspect, BroadcastQueue.Finished.IGNORED);
         return true;
     }
 
-    private void doubt(long nowNanos, Entry entry, String from) {
+    private void startSuspicion(long nowNanos, Entry entry, String from) {
         var profile = setup.profile();
         int members = parts.table.size();
         int multiplier = profile.suspicionMultiplier();
         long minNanos = Formulas.suspicionMinNanos(multiplier, members, probeIntervalNanos);
-        var timer = new Timer(now -> giveUp(now, entry));
+        var timer = new Timer(now -> declareDead(now, entry));
         var suspicion =
                 new Suspicion(
                         timer,
@@ -432,7 +437,7 @@ final class StateRules {
     }
 
     // A finished suspicion cancels its timer, so this is always the current one.
-    private void giveUp(long nowNanos, Entry entry) {
+    private void declareDead(long nowNanos, Entry entry) {
         dead(nowNanos, new Dead(entry.incarnation(), entry.name(), ownName));
     }
 
@@ -459,7 +464,7 @@ final class StateRules {
             refute(nowNanos, entry, dead.incarnation(), dead.from());
             return true;
         }
-        tell(dead.node(), dead, spread);
+        gossip(dead.node(), dead, spread);
         entry.incarnation(dead.incarnation());
         boolean left = dead.from().equals(dead.node());
         parts.table.status(entry, left ? Status.LEFT : Status.DEAD, nowNanos);
@@ -478,14 +483,14 @@ final class StateRules {
         }
         refutations++;
         own.incarnation(Math.max(own.incarnation(), accused) + 1);
-        tell(ownName, own.alive(), BroadcastQueue.Finished.IGNORED);
+        gossip(ownName, own.alive(), BroadcastQueue.Finished.IGNORED);
         if (own.status() != Status.ALIVE) {
             parts.table.status(own, Status.ALIVE, nowNanos);
         }
     }
 
-    private void tell(String about, PacketMessage message, BroadcastQueue.Finished finished) {
-        if (othersKnow && !about.equals(ownName)) {
+    private void gossip(String about, PacketMessage message, BroadcastQueue.Finished finished) {
+        if (gossipSuppressed && !about.equals(ownName)) {
             finished.run();
             return;
         }
@@ -496,6 +501,6 @@ final class StateRules {
             finished.run();
             return;
         }
-        parts.news.queue(about, encoded, finished);
+        parts.changeQueue.queue(about, encoded, finished);
     }
 }

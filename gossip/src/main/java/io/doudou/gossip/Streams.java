@@ -10,12 +10,12 @@ import java.util.Map;
 final class Streams {
 
     private final Outlet outlet;
-    private final Map<Long, End> open = new HashMap<>();
+    private final Map<Long, StreamCallback> open = new HashMap<>();
     private long last;
 
     /** Called with the result of a connection. */
-    interface End {
-        void answered(long nowNanos, StreamMessage answer);
+    interface StreamCallback {
+        void onAck(long nowNanos, StreamMessage response);
 
         void failed(long nowNanos, StreamFailure why);
     }
@@ -24,8 +24,8 @@ final class Streams {
         this.outlet = outlet;
     }
 
-    void open(Address to, StreamMessage message, long deadlineNanos, End end) {
-        open.put(++last, end);
+    void open(Address to, StreamMessage message, long deadlineNanos, StreamCallback callback) {
+        open.put(++last, callback);
         outlet.open(last, to, message, deadlineNanos);
     }
 
@@ -34,17 +34,17 @@ final class Streams {
         outlet.open(++last, to, message, deadlineNanos);
     }
 
-    void answered(long nowNanos, long stream, StreamMessage answer) {
-        var end = open.remove(stream);
-        if (end != null) {
-            end.answered(nowNanos, answer);
+    void onResponse(long nowNanos, long stream, StreamMessage response) {
+        var callback = open.remove(stream);
+        if (callback != null) {
+            callback.onAck(nowNanos, response);
         }
     }
 
     void failed(long nowNanos, long stream, StreamFailure why) {
-        var end = open.remove(stream);
-        if (end != null) {
-            end.failed(nowNanos, why);
+        var callback = open.remove(stream);
+        if (callback != null) {
+            callback.failed(nowNanos, why);
         }
     }
 }

@@ -12,11 +12,11 @@ final class Timers {
     /** A timer, which can be set, moved and cancelled any number of times. */
     static final class Timer {
 
-        private static final int RESTING = -1;
+        private static final int NOT_SET = -1;
 
         private final LongConsumer action;
         private long atNanos;
-        private int place = RESTING;
+        private int index = NOT_SET;
 
         /**
          * @param action receives the time at which it runs, which may be later than planned
@@ -26,7 +26,7 @@ final class Timers {
         }
 
         boolean isSet() {
-            return place != RESTING;
+            return index != NOT_SET;
         }
 
         /** When it runs, or ran last. */
@@ -39,10 +39,10 @@ final class Timers {
     void set(Timer timer, long atNanos) {
         timer.atNanos = atNanos;
         if (!timer.isSet()) {
-            timer.place = heap.size();
+            timer.index = heap.size();
             heap.add(timer);
         }
-        settle(timer);
+        restoreHeap(timer);
     }
 
     /** Cancels the timer, if it is set. */
@@ -67,29 +67,29 @@ final class Timers {
     }
 
     private void remove(Timer timer) {
-        int hole = timer.place;
-        timer.place = Timer.RESTING;
+        int hole = timer.index;
+        timer.index = Timer.NOT_SET;
         var last = heap.removeLast();
         if (last != timer) {
             put(last, hole);
-            settle(last);
+            restoreHeap(last);
         }
     }
 
-    private void settle(Timer timer) {
-        rise(timer);
-        sink(timer);
+    private void restoreHeap(Timer timer) {
+        siftUp(timer);
+        siftDown(timer);
     }
 
-    private void rise(Timer timer) {
-        int parent = (timer.place - 1) / 2;
-        while (timer.place > 0 && timer.atNanos < heap.get(parent).atNanos) {
+    private void siftUp(Timer timer) {
+        int parent = (timer.index - 1) / 2;
+        while (timer.index > 0 && timer.atNanos < heap.get(parent).atNanos) {
             swap(timer, heap.get(parent));
-            parent = (timer.place - 1) / 2;
+            parent = (timer.index - 1) / 2;
         }
     }
 
-    private void sink(Timer timer) {
+    private void siftDown(Timer timer) {
         var next = earlierChild(timer);
         while (next.atNanos < timer.atNanos) {
             swap(timer, next);
@@ -98,7 +98,7 @@ final class Timers {
     }
 
     private Timer earlierChild(Timer timer) {
-        int left = 2 * timer.place + 1;
+        int left = 2 * timer.index + 1;
         if (left >= heap.size()) {
             return timer;
         }
@@ -108,13 +108,13 @@ final class Timers {
     }
 
     private void swap(Timer one, Timer other) {
-        int place = one.place;
-        put(one, other.place);
-        put(other, place);
+        int index = one.index;
+        put(one, other.index);
+        put(other, index);
     }
 
-    private void put(Timer timer, int place) {
-        heap.set(place, timer);
-        timer.place = place;
+    private void put(Timer timer, int index) {
+        heap.set(index, timer);
+        timer.index = index;
     }
 }

@@ -65,7 +65,7 @@ public final class Watch implements AutoCloseable {
      */
     void offer(List<MemberEvent> changes, List<Member> members) {
         if (waiting.size() + changes.size() < WAITING_MAX) {
-            changes.forEach(event -> waiting.add(() -> tell(event)));
+            changes.forEach(event -> waiting.add(() -> emit(event)));
         } else {
             waiting.clear();
             waiting.add(() -> catchUp(members));
@@ -76,28 +76,28 @@ public final class Watch implements AutoCloseable {
         var gone = new HashMap<>(known);
         for (var member : members) {
             gone.remove(member.name());
-            tellDifference(known.get(member.name()), member);
+            emitDifference(known.get(member.name()), member);
         }
-        gone.values().forEach(member -> tell(new MemberForgotten(member)));
+        gone.values().forEach(member -> emit(new MemberForgotten(member)));
     }
 
-    private void tellDifference(@Nullable Member before, Member now) {
+    private void emitDifference(@Nullable Member before, Member now) {
         var wasPresent = isPresent(before);
         if (now.isPresent() && !wasPresent) {
-            tell(new MemberJoined(now));
+            emit(new MemberJoined(now));
         } else if (now.isPresent() && before != null && !before.meta().equals(now.meta())) {
-            tell(new MemberUpdated(now, before));
+            emit(new MemberUpdated(now, before));
         }
         if (before == null || before.status() != now.status()) {
             switch (now.status()) {
                 case ALIVE -> {
                     if (wasPresent) {
-                        tell(new MemberRecovered(now));
+                        emit(new MemberRecovered(now));
                     }
                 }
-                case SUSPECT -> tell(new MemberSuspected(now));
-                case DEAD -> tellEnd(wasPresent, new MemberDied(now));
-                case LEFT -> tellEnd(wasPresent, new MemberLeft(now));
+                case SUSPECT -> emit(new MemberSuspected(now));
+                case DEAD -> emitDeparture(wasPresent, new MemberDied(now));
+                case LEFT -> emitDeparture(wasPresent, new MemberLeft(now));
             }
         }
     }
@@ -106,13 +106,13 @@ public final class Watch implements AutoCloseable {
         return member != null && member.isPresent();
     }
 
-    private void tellEnd(boolean wasPresent, MemberEvent end) {
+    private void emitDeparture(boolean wasPresent, MemberEvent end) {
         if (wasPresent) {
-            tell(end);
+            emit(end);
         }
     }
 
-    private void tell(MemberEvent event) {
+    private void emit(MemberEvent event) {
         if (event instanceof MemberJoined && isPresent(known.get(event.member().name()))) {
             // A member that adopted another dialect starts again; listeners need not know.
             return;
@@ -139,7 +139,7 @@ public final class Watch implements AutoCloseable {
     }
 
     /** Stops after all waiting events. */
-    void endLast() {
+    void closeAfterPending() {
         waiting.add(worker::close);
     }
 }

@@ -78,8 +78,8 @@ class BroadcastQueueTest {
 
     private void take(Vectors step) {
         var packet = new ArrayList<byte[]>();
-        int room = (int) step.get("limit").number();
-        queue.take(room, (int) step.get("overhead").number(), limit, packet);
+        int freeBytes = (int) step.get("limit").number();
+        queue.take(freeBytes, (int) step.get("overhead").number(), limit, packet);
 
         assertThat(packet.stream().map(part -> (char) part[0] + "*" + part.length))
                 .as(step.toString())

@@ -55,37 +55,37 @@ class ClusterTest {
     void aListenerGetsAllMembersAndThenEveryEventInOrder() throws Exception {
         var first = start(named("first"));
         var second = start(seeded("second", first));
-        var heard = listen(first);
-        assertThat(names(heard, 2)).containsExactlyInAnyOrder("first", "second");
+        var received = listen(first);
+        assertThat(names(received, 2)).containsExactlyInAnyOrder("first", "second");
 
         second.updateMeta(Bytes.of("new"));
-        assertThat(next(heard)).isInstanceOf(MemberUpdated.class);
+        assertThat(next(received)).isInstanceOf(MemberUpdated.class);
         second.close();
-        assertThat(next(heard)).isInstanceOf(MemberLeft.class);
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
     }
 
     @Test
-    void aListenerMayTakeItsTimeAndCallBack() throws Exception {
+    void aListenerMayBlockAndCallTheCluster() throws Exception {
         var first = start(named("first"));
-        var heard = new LinkedBlockingQueue<String>();
+        var received = new LinkedBlockingQueue<String>();
         first.watch(
                 event -> {
                     first.ping(event.member().name());
-                    heard.add(event.member().name() + first.members().size());
+                    received.add(event.member().name() + first.members().size());
                 });
-        assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("first1");
+        assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("first1");
 
         start(seeded("second", first));
 
-        assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("second2");
+        assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("second2");
     }
 
     @Test
     void aClosedWatchGetsNoMoreEvents() throws Exception {
         var first = start(named("first"));
-        var heard = new LinkedBlockingQueue<MemberEvent>();
-        var watch = first.watch(heard::add);
-        next(heard);
+        var received = new LinkedBlockingQueue<MemberEvent>();
+        var watch = first.watch(received::add);
+        next(received);
         watch.close();
         watch.close();
         var other = listen(first);
@@ -94,21 +94,21 @@ class ClusterTest {
         start(seeded("second", first));
 
         names(other, 1);
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void closingSaysGoodbyeTwiceIsHarmlessAndLeavesNoThread() throws Exception {
+    void closeLeavesTheClusterIsIdempotentAndStopsAllThreads() throws Exception {
         var stays = start(named("stays"));
-        var heard = listen(stays);
-        names(heard, 1);
+        var received = listen(stays);
+        names(received, 1);
         var leaves = start(seeded("leaves", stays));
-        names(heard, 1);
+        names(received, 1);
 
         leaves.close();
         leaves.close();
 
-        assertThat(next(heard)).isInstanceOf(MemberLeft.class);
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
         assertThat(leaves.workers()).isEmpty();
         assertThatThrownBy(leaves::stats)
                 .isInstanceOf(IllegalStateException.class)
@@ -119,15 +119,15 @@ class ClusterTest {
     void aMemberThatLeftComesBack() throws Exception {
         var first = start(named("first"));
         var second = start(seeded("second", first));
-        var heard = listen(first);
-        names(heard, 2);
+        var received = listen(first);
+        names(received, 2);
 
         second.leave();
-        assertThat(next(heard)).isInstanceOf(MemberLeft.class);
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
         second.rejoin();
-        assertThat(next(heard)).isInstanceOf(MemberJoined.class);
+        assertThat(next(received)).isInstanceOf(MemberJoined.class);
         second.leave();
-        assertThat(next(heard)).isInstanceOf(MemberLeft.class);
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
     }
 
     @Test
@@ -199,13 +199,13 @@ class ClusterTest {
 
     @Test
     void aStartWithoutASeedResponseFailsOnlyInStrictMode() {
-        var nobody = "127.0.0.1:" + FreePort.find();
-        var lonely = start(named("first").with(GossipOptions.SEED, nobody));
+        var unusedAddress = "127.0.0.1:" + FreePort.find();
+        var lonely = start(named("first").with(GossipOptions.SEED, unusedAddress));
         assertThat(lonely.awaitJoined(Duration.ZERO)).isFalse();
 
         var strict =
                 named("second")
-                        .with(GossipOptions.SEED, nobody)
+                        .with(GossipOptions.SEED, unusedAddress)
                         .with(GossipOptions.STRICT, true)
                         .with(GossipOptions.JOIN_TIMEOUT, Duration.ofMillis(300));
         assertThatThrownBy(() -> start(strict))
@@ -214,14 +214,14 @@ class ClusterTest {
     }
 
     @Test
-    void anAddressOfIp4HasFourBytesWhateverIsListenedOn() {
+    void anIpv4AddressHasFourBytesForAnyBindAddress() {
         assertThat(start(named("one")).self().address().host().length()).isEqualTo(4);
         var all = named("all").with(GossipOptions.BIND, "").with(GossipOptions.HOST, "127.0.0.1");
         assertThat(start(all).self().address().host().length()).isEqualTo(4);
     }
 
     @Test
-    void aMemberOfIp6TellsItsAddressInBothDialects() throws Exception {
+    void anIpv6MemberAdvertisesItsAddressInBothDialects() throws Exception {
         var ip6 = named("first").with(GossipOptions.BIND, "::1");
         var first = start(ip6);
         var seed = "[::1]:" + first.self().address().port();
@@ -243,7 +243,7 @@ class ClusterTest {
     }
 
     @Test
-    void aNameThatBeginsWithADotIsThatOfTheMachineWithTheRest() {
+    void aHostWithALeadingDotIsAppendedToTheMachineName() {
         var node =
                 start(
                         named("node")
@@ -294,14 +294,14 @@ class ClusterTest {
     }
 
     @Test
-    void aNodeThatOthersFindBeforeItsSeedsAreKnownJoinsThemAllTheSame() throws Exception {
+    void aNodeFoundByOthersStillJoinsItsSeedsOnceTheyResolve() throws Exception {
         var known = new CountDownLatch(1);
         var first = start(named("first"));
         var slow = seeded("second", first).with(GossipOptions.JOIN_TIMEOUT, Duration.ofMillis(1));
         var second = start(Cluster.with(slow).names(name -> whenKnown(known, name)));
-        var heard = listen(second);
+        var received = listen(second);
         first.join(text(second));
-        assertThat(names(heard, 2)).containsExactlyInAnyOrder("first", "second");
+        assertThat(names(received, 2)).containsExactlyInAnyOrder("first", "second");
 
         known.countDown();
 
@@ -312,7 +312,7 @@ class ClusterTest {
         try {
             known.await();
             return List.of(InetAddress.ofLiteral(name));
-        } catch (InterruptedException nobodyWaits) {
+        } catch (InterruptedException interrupted) {
             return List.of();
         }
     }
@@ -330,12 +330,12 @@ class ClusterTest {
 
     @Test
     void aMemberGoesOnAfterAnErrorOfItsApplication() throws Exception {
-        var heard = new LinkedBlockingQueue<String>();
+        var received = new LinkedBlockingQueue<String>();
         var failing =
                 new ClusterApplication() {
                     @Override
                     public void received(Bytes payload) {
-                        heard.add(payload.text());
+                        received.add(payload.text());
                         throw new AssertionError(payload.text());
                     }
                 };
@@ -344,7 +344,7 @@ class ClusterTest {
 
         for (var message : List.of("one", "two")) {
             second.tellReliably("first", Bytes.of(message));
-            assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(message);
+            assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo(message);
         }
 
         assertThat(first.members()).hasSize(2);
@@ -355,18 +355,18 @@ class ClusterTest {
     void callsDuringShutdownCompleteOrAreRefused() throws Exception {
         for (int i = 0; i < 20; i++) {
             var member = start(named("member" + i));
-            var askers = new ArrayList<Thread>();
-            for (int asker = 0; asker < 4; asker++) {
-                askers.add(Thread.startVirtualThread(() -> askUntilRefused(member)));
+            var callers = new ArrayList<Thread>();
+            for (int caller = 0; caller < 4; caller++) {
+                callers.add(Thread.startVirtualThread(() -> callUntilRefused(member)));
             }
             member.abandon();
-            for (var asker : askers) {
-                assertThat(asker.join(SOON)).isTrue();
+            for (var caller : callers) {
+                assertThat(caller.join(SOON)).isTrue();
             }
         }
     }
 
-    private static void askUntilRefused(Cluster member) {
+    private static void callUntilRefused(Cluster member) {
         try {
             while (member.stats().connectionsAccepted() >= 0) {
                 Thread.onSpinWait();
@@ -417,22 +417,23 @@ class ClusterTest {
     }
 
     private static BlockingQueue<MemberEvent> listen(Cluster cluster) {
-        var heard = new LinkedBlockingQueue<MemberEvent>();
-        cluster.watch(heard::add);
-        return heard;
+        var received = new LinkedBlockingQueue<MemberEvent>();
+        cluster.watch(received::add);
+        return received;
     }
 
-    private static MemberEvent next(BlockingQueue<MemberEvent> heard) throws InterruptedException {
-        var event = heard.poll(SOON.toSeconds(), TimeUnit.SECONDS);
+    private static MemberEvent next(BlockingQueue<MemberEvent> received)
+            throws InterruptedException {
+        var event = received.poll(SOON.toSeconds(), TimeUnit.SECONDS);
         assertThat(event).as("something happens soon").isNotNull();
         return event;
     }
 
-    private static List<String> names(BlockingQueue<MemberEvent> heard, int count)
+    private static List<String> names(BlockingQueue<MemberEvent> received, int count)
             throws InterruptedException {
         var names = new ArrayList<String>();
         while (names.size() < count) {
-            names.add(next(heard).member().name());
+            names.add(next(received).member().name());
         }
         return names;
     }

@@ -28,7 +28,7 @@ class GossipOptionsTest {
     private static final String HEX = "000102030405060708090a0b0c0d0e0f";
 
     @Test
-    void seedsHaveThePortOfTheSeedNodeUnlessTheySayOtherwise() {
+    void aSeedWithoutAPortGetsTheDefaultPort() {
         assertThat(Seeds.of("seed, 10.0.0.5:7946,[::1]:7, ::1,").list())
                 .containsExactly(
                         new Seed("seed", 56199),
@@ -120,8 +120,8 @@ class GossipOptionsTest {
         assertThat(config().versions()).isEqualTo(Versions.STANDARD);
         assertThat(config("GDD_MEM_DELEGATE_VERSIONS", "2 5 4").versions())
                 .isEqualTo(new Versions(1, 5, 2, 2, 5, 4));
-        assertThat(DelegateVersions.areThree("5 2 4")).isFalse();
-        assertThat(DelegateVersions.areThree("1 2")).isFalse();
+        assertThat(DelegateVersions.isValid("5 2 4")).isFalse();
+        assertThat(DelegateVersions.isValid("1 2")).isFalse();
     }
 
     @Test

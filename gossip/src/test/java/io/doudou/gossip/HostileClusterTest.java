@@ -75,8 +75,8 @@ class HostileClusterTest {
     }
 
     @AfterEach
-    void theNodeStillAnswersAndKnowsNobodyElse() {
-        assertThat(outsider.isAnswered()).as("answers a ping").isTrue();
+    void theNodeStillRespondsAndHasNoNewMembers() {
+        assertThat(outsider.respondsToPing()).as("answers a ping").isTrue();
         assertThat(node.members()).filteredOn(Member::isPresent).hasSize(1);
         assertThat(node.stats().drops()).containsEntry(Drop.DEFECT, 0L);
         assertThat(keyed.stats().drops()).containsEntry(Drop.DEFECT, 0L);
@@ -92,7 +92,7 @@ class HostileClusterTest {
 
     private void survive(String name) throws Exception {
         attack(name);
-        theNodeStillAnswersAndKnowsNobodyElse();
+        theNodeStillRespondsAndHasNoNewMembers();
     }
 
     private static void attack(String name) throws Exception {
@@ -103,9 +103,10 @@ class HostileClusterTest {
             case "udp-alive-Vsn-2-bytes" -> outsider.send(alive().versions("a2 0105").bytes());
             case "udp-alive-Vsn-5-bytes" ->
                     outsider.send(alive().versions("a5 0105020000").bytes());
-            case "tcp-pushpull-node-Vsn-3-bytes" -> answeredWithTable(exchange("00", "a3 010502"));
+            case "tcp-pushpull-node-Vsn-3-bytes" ->
+                    assertRespondsWithTable(exchange("00", "a3 010502"));
             case "tcp-pushpull-Nodes--1" -> refused(exchangeOf("ff"));
-            case "tcp-pushpull-Nodes-0" -> answeredWithTable(exchangeOf("00"));
+            case "tcp-pushpull-Nodes-0" -> assertRespondsWithTable(exchangeOf("00"));
             case "udp-compound-130-parts" -> allPartsArrive();
             case "udp-nested-compound-500-deep" -> outsider.send(nested(500));
             case "udp-alive-address-3-bytes" -> outsider.send(alive().address("a3 010203").bytes());
@@ -123,10 +124,10 @@ class HostileClusterTest {
             }
             case "tcp-crc-wrapper" -> refused(Hex.bytes("0c 00000000" + PING));
             case "tcp-two-pings-on-one-stream" ->
-                    assertThat(outsider.ask(Hex.bytes(PING + PING.replace("05", "06"))))
+                    assertThat(outsider.request(Hex.bytes(PING + PING.replace("05", "06"))))
                             .isEqualTo(Hex.bytes("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
             case "tcp-ping-byte-by-byte" ->
-                    assertThat(outsider.askSlowly(Hex.bytes(PING)))
+                    assertThat(outsider.requestSlowly(Hex.bytes(PING)))
                             .isEqualTo(Hex.bytes("02 82 a75061796c6f6164 c0 a55365714e6f 05"));
             case "tcp-silent-connection" -> {
                 try (var silent = outsider.connect()) {
@@ -134,31 +135,32 @@ class HostileClusterTest {
                 }
             }
             case "tcp-encrypted-empty-plaintext" -> {
-                keyHolder.ask(Outsider.encryptedStream(KEY, new byte[0]));
-                assertKeyedAnswers();
+                keyHolder.request(Outsider.encryptedStream(KEY, new byte[0]));
+                assertKeyedResponds();
             }
             case "udp-encrypted-empty-plaintext" -> {
                 keyHolder.send(Outsider.encrypted(1, KEY, new byte[0], new byte[0]));
-                assertKeyedAnswers();
+                assertKeyedResponds();
             }
             case "udp-encrypted-v0-bad-padding" -> {
                 var plain = new byte[32];
                 plain[31] = (byte) 0xff;
                 keyHolder.send(Outsider.encrypted(0, KEY, plain, new byte[0]));
-                assertKeyedAnswers();
+                assertKeyedResponds();
             }
             case "udp-alive-incarnation-0" -> outsider.send(alive().incarnation("00").bytes());
             case "udp-alive-PCur-out-of-range" -> {
                 outsider.send(alive().versions("a6 010509000000").bytes());
-                answeredWithTable(exchangeOf("00"));
+                assertRespondsWithTable(exchangeOf("00"));
             }
-            case "tcp-pushpull-dead-entry-without-Vsn" -> answeredWithTable(exchange("02", "c0"));
+            case "tcp-pushpull-dead-entry-without-Vsn" ->
+                    assertRespondsWithTable(exchange("02", "c0"));
             case "tcp-label-header-truncated" -> refused(Hex.bytes("f4 05 61"));
             default -> throw new AssertionError("a case without its attack: " + name);
         }
     }
 
-    private static void assertKeyedAnswers() {
+    private static void assertKeyedResponds() {
         var ping = Outsider.encrypted(1, KEY, Hex.bytes(PING), new byte[0]);
         keyHolder.send(ping);
         assertThat(keyHolder.receive(3000)).as("the node with the key answers").isPresent();
@@ -168,17 +170,17 @@ class HostileClusterTest {
         try (var stream = outsider.connect()) {
             stream.getOutputStream().write(message);
             stream.shutdownOutput();
-            var answer = Outsider.readAll(stream);
-            assertThat(answer.length == 0 || answer[0] == 0x0d)
-                    .as("ended, perhaps with an error reply: " + Arrays.toString(answer))
+            var response = Outsider.readAll(stream);
+            assertThat(response.length == 0 || response[0] == 0x0d)
+                    .as("ended, perhaps with an error reply: " + Arrays.toString(response))
                     .isTrue();
         }
     }
 
-    private static void answeredWithTable(byte[] message) {
-        var answer = outsider.ask(message);
-        assertThat(Outsider.contains(answer, "target") || answer[0] == 9)
-                .as("tells what it knows: " + Arrays.toString(answer))
+    private static void assertRespondsWithTable(byte[] message) {
+        var response = outsider.request(message);
+        assertThat(Outsider.contains(response, "target") || response[0] == 9)
+                .as("tells what it knows: " + Arrays.toString(response))
                 .isTrue();
     }
 
@@ -231,7 +233,7 @@ class HostileClusterTest {
     }
 
     @Test
-    void unfinishedMessagesHoldNoMoreThanTheirLimitAndTheLongestOneGoes() throws Exception {
+    void theLongestIncompleteMessageIsDroppedAtTheMemoryLimit() throws Exception {
         var lengths = new LinkedBlockingQueue<Integer>();
         var application =
                 new ClusterApplication() {
@@ -280,7 +282,7 @@ class HostileClusterTest {
                 forger.send(alive().name("ab" + hexText("forged" + (10000 + i))).bytes());
             }
 
-            assertThat(forger.isAnswered()).isTrue();
+            assertThat(forger.respondsToPing()).isTrue();
             assertThat(victim.members().size()).isLessThanOrEqualTo(Limits.STANDARD.membersMax());
             victim.abandon();
         }
@@ -323,13 +325,14 @@ class HostileClusterTest {
                 reflector.send(ping);
             }
             var bytes = 0;
-            var answers = 0;
+            var responses = 0;
             for (var one = target.receive(300); one.isPresent(); one = target.receive(300)) {
-                answers++;
+                responses++;
                 bytes += one.get().length;
                 assertThat(one.get().length).isLessThanOrEqualTo(ping.length);
             }
-            assertThat(answers).isLessThanOrEqualTo(3 * Limits.STANDARD.strangerRepliesPerSecond());
+            assertThat(responses)
+                    .isLessThanOrEqualTo(3 * Limits.STANDARD.strangerRepliesPerSecond());
             assertThat(bytes).isLessThan(5_000 * ping.length / 2);
             victim.abandon();
         }

@@ -76,12 +76,12 @@ class MembershipTest {
     void changesAreGossipedAtOnceUpToTheLimitAndWithAChecksum() {
         rig.with("beta", "gamma");
         rig.receive(BETA, Rig.alive("delta", 9, 1));
-        long told = rig.now;
+        long changedNanos = rig.now;
         rig.run(Duration.ofSeconds(5), false);
 
         var about = rig.sent(Alive.class).stream().filter(alive -> alive.node().equals("delta"));
         assertThat(about).hasSize(Formulas.retransmitLimit(6, 4));
-        assertThat(rig.sent.getFirst().atNanos() - told)
+        assertThat(rig.sent.getFirst().atNanos() - changedNanos)
                 .isLessThan(Profile.STANDARD.gossipInterval().toNanos() / 2);
         assertThat(rig.sent.getFirst().packet()[0]).isEqualTo(CHECKSUM);
     }
@@ -106,10 +106,10 @@ class MembershipTest {
         rig.receive(Rig.address(9), Rig.alive("delta", 9, 1));
         rig.receive(BETA, new Ping(5, "alpha", Source.NONE));
 
-        var answer = rig.sent.getFirst();
-        assertThat(answer.to()).isEqualTo(BETA);
-        assertThat(answer.packet()[0]).isEqualTo(COMPOUND);
-        assertThat(answer.messages())
+        var response = rig.sent.getFirst();
+        assertThat(response.to()).isEqualTo(BETA);
+        assertThat(response.packet()[0]).isEqualTo(COMPOUND);
+        assertThat(response.messages())
                 .containsExactly(new Ack(5, Bytes.NIL), Rig.alive("delta", 9, 1));
     }
 
@@ -119,8 +119,8 @@ class MembershipTest {
         rig.receive(BETA, Rig.alive("eta", 9, 1));
         rig.run(Duration.ofMillis(400), false);
 
-        var told = rig.sent.stream().filter(each -> each.has(Alive.class)).map(Rig.Sent::to);
-        assertThat(told.distinct()).hasSizeGreaterThanOrEqualTo(6);
+        var recipients = rig.sent.stream().filter(each -> each.has(Alive.class)).map(Rig.Sent::to);
+        assertThat(recipients.distinct()).hasSizeGreaterThanOrEqualTo(6);
     }
 
     @Test
@@ -154,7 +154,7 @@ class MembershipTest {
         rig.with("beta");
         rig.receive(BETA, new Suspect(1, "alpha", "beta"));
         rig.run(Duration.ofSeconds(20), false);
-        rig.forget();
+        rig.clearRecorded();
 
         rig.receive(BETA, new Suspect(1, "alpha", "beta"));
 
@@ -203,7 +203,7 @@ class MembershipTest {
 
     @Test
     void anExchangeResponsePrecedesTheMergeAndRepeatsTheJoinFlag() {
-        var theirs = List.of(line("beta", 2, Status.ALIVE));
+        var theirs = List.of(nodeState("beta", 2, Status.ALIVE));
 
         var joining =
                 rig.alpha.streamReceived(rig.now, BETA, new PushPull(true, theirs, Bytes.of("s")));
@@ -220,29 +220,30 @@ class MembershipTest {
     @Test
     void anEmptyExchangeGetsAResponse() {
         rig.with("beta");
-        var look = new PushPull(false, List.of(), Bytes.NIL);
+        var listRequest = new PushPull(false, List.of(), Bytes.NIL);
 
-        var answer = rig.alpha.streamReceived(rig.now, Rig.address(99), look);
+        var response = rig.alpha.streamReceived(rig.now, Rig.address(99), listRequest);
 
-        assertThat(((PushPull) answer.orElseThrow()).nodes()).hasSize(2);
+        assertThat(((PushPull) response.orElseThrow()).nodes()).hasSize(2);
     }
 
     @Test
-    void everyLineOfAnExchangeHasValidVersionsThoseOfTheDeadToo() {
+    void exchangedEntriesHaveValidVersionsEvenIfDead() {
         rig.with("beta");
         rig.receive(BETA, new Dead(1, "beta", "gamma"));
-        var look = new PushPull(false, List.of(), Bytes.NIL);
+        var listRequest = new PushPull(false, List.of(), Bytes.NIL);
 
-        var answer = (PushPull) rig.alpha.streamReceived(rig.now, BETA, look).orElseThrow();
+        var response =
+                (PushPull) rig.alpha.streamReceived(rig.now, BETA, listRequest).orElseThrow();
 
-        assertThat(answer.nodes()).allMatch(line -> line.versions().isValid());
-        assertThat(answer.nodes()).anyMatch(line -> line.status() == Status.DEAD);
+        assertThat(response.nodes()).allMatch(nodeState -> nodeState.versions().isValid());
+        assertThat(response.nodes()).anyMatch(nodeState -> nodeState.status() == Status.DEAD);
     }
 
     @Test
     void theDeadOfAnotherMemberAreOnlySuspectsHere() {
         rig.with("beta", "gamma");
-        var theirs = List.of(line("beta", 2, Status.DEAD));
+        var theirs = List.of(nodeState("beta", 2, Status.DEAD));
 
         rig.alpha.streamReceived(rig.now, Rig.address(3), new PushPull(false, theirs, Bytes.NIL));
 
@@ -255,10 +256,13 @@ class MembershipTest {
     @Test
     void aJoinEndsWithANoticeAndManyChangesTriggerAnotherExchange() {
         rig.alpha.join(rig.now, BETA);
-        var asked = rig.opened.getFirst();
-        var lines =
-                IntStream.range(2, 12).mapToObj(i -> line("node" + i, i, Status.ALIVE)).toList();
-        rig.alpha.streamAnswered(rig.now, asked.stream(), new PushPull(true, lines, Bytes.NIL));
+        var opened = rig.opened.getFirst();
+        var nodeStates =
+                IntStream.range(2, 12)
+                        .mapToObj(i -> nodeState("node" + i, i, Status.ALIVE))
+                        .toList();
+        rig.alpha.streamAnswered(
+                rig.now, opened.stream(), new PushPull(true, nodeStates, Bytes.NIL));
 
         rig.run(Duration.ofSeconds(1), false);
 
@@ -290,7 +294,7 @@ class MembershipTest {
         rig.with("beta");
         rig.alpha.leave(rig.now);
         rig.run(Duration.ofSeconds(2), false);
-        rig.forget();
+        rig.clearRecorded();
 
         rig.receive(BETA, new Dead(1, "alpha", "beta"), new Ping(9, "alpha", Source.NONE));
 
@@ -347,12 +351,12 @@ class MembershipTest {
     }
 
     @Test
-    void whileNoSeedIsThereAMemberThatWentAwayIsLookedForEverySecond() {
+    void withoutALiveSeedADeadMemberIsRetriedEverySecond() {
         rig.with("seed", "beta", "gamma");
         rig.alpha.seeds(List.of(Rig.address(2)));
         rig.receive(Rig.address(4), new Dead(1, "seed", "gamma"));
         rig.run(Duration.ofSeconds(20), false);
-        rig.forget();
+        rig.clearRecorded();
 
         rig.receive(Rig.address(4), new Dead(1, "beta", "gamma"));
         rig.run(Duration.ofSeconds(10), false);
@@ -412,7 +416,7 @@ class MembershipTest {
 
     @Test
     void anInvalidMemberHidesOnlyItself() {
-        var good = line("good", 3, Status.ALIVE);
+        var good = nodeState("good", 3, Status.ALIVE);
         var bad =
                 List.of(
                         state("", Rig.address(4), "", 1, Versions.STANDARD),
@@ -435,7 +439,7 @@ class MembershipTest {
     @Test
     void aNodeThatWasAloneDoesNotGossipItsFirstList() {
         rig.alpha.join(rig.now, BETA);
-        answerWith("beta", "gamma", "delta");
+        respondWith("beta", "gamma", "delta");
 
         rig.run(Duration.ofSeconds(1), false);
 
@@ -446,20 +450,20 @@ class MembershipTest {
     void aNodeThatJoinsTwoClustersGossipsEachToTheOther() {
         rig.alpha.join(rig.now, Rig.address(9));
         rig.alpha.join(rig.now, BETA);
-        answerWith("beta", "gamma", "delta");
+        respondWith("beta", "gamma", "delta");
 
         rig.run(Duration.ofSeconds(1), false);
 
         assertThat(rig.sent(Alive.class)).anyMatch(alive -> isAbout(alive, "gamma"));
     }
 
-    private void answerWith(String... names) {
-        var lines =
+    private void respondWith(String... names) {
+        var nodeStates =
                 IntStream.range(0, names.length)
-                        .mapToObj(i -> line(names[i], i + 2, Status.ALIVE))
+                        .mapToObj(i -> nodeState(names[i], i + 2, Status.ALIVE))
                         .toList();
-        var answer = new PushPull(true, lines, Bytes.NIL);
-        rig.alpha.streamAnswered(rig.now, rig.opened.getLast().stream(), answer);
+        var response = new PushPull(true, nodeStates, Bytes.NIL);
+        rig.alpha.streamAnswered(rig.now, rig.opened.getLast().stream(), response);
     }
 
     private static boolean isAbout(Alive alive, String name) {
@@ -469,8 +473,8 @@ class MembershipTest {
     @Test
     void incompatibleMembersAreReportedAndDoNotAffectOthers() {
         var serf = state("serf", Rig.address(5), "", 1, new Versions(1, 5, 2, 2, 5, 4));
-        var lines = List.of(serf, line("good", 3, Status.ALIVE));
-        rig.alpha.streamReceived(rig.now, BETA, new PushPull(true, lines, Bytes.NIL));
+        var nodeStates = List.of(serf, nodeState("good", 3, Status.ALIVE));
+        rig.alpha.streamReceived(rig.now, BETA, new PushPull(true, nodeStates, Bytes.NIL));
 
         assertThat(rig.notices(VersionsDiffer.class)).hasSize(1);
         assertThat(rig.alpha.member("serf")).isEmpty();
@@ -578,7 +582,7 @@ class MembershipTest {
         assertThat(rig.received).containsExactly(Bytes.of("packet"), Bytes.of("stream"));
     }
 
-    private static NodeState line(String name, int number, Status status) {
+    private static NodeState nodeState(String name, int number, Status status) {
         return new NodeState(
                 name, Rig.address(number), Bytes.of("meta"), 1, status, Versions.STANDARD);
     }

@@ -29,12 +29,12 @@ class NameClaimsTest {
     private static final Address NOW = Rig.address(9);
 
     private final Rig rig = new Rig(Profile.STANDARD).with("beta", "gamma", "delta");
-    private int answered;
+    private int acked;
     private int refused;
 
     @ParameterizedTest
     @EnumSource(names = {"ALIVE", "SUSPECT", "DEAD"})
-    void itHasItsNameWithinThreeSecondsWhateverWasKnownOfItsOldProcess(Status status) {
+    void aRestartedNodeReclaimsItsNameWithinThreeSeconds(Status status) {
         switch (status) {
             case ALIVE, LEFT -> {}
             case SUSPECT -> rig.receive(Rig.address(3), new Suspect(1, "beta", "gamma"));
@@ -42,7 +42,7 @@ class NameClaimsTest {
         }
 
         rig.receive(NOW, Rig.alive("beta", 9, 1));
-        pass(Duration.ofSeconds(3));
+        advance(Duration.ofSeconds(3));
 
         assertThat(rig.member("beta").address()).isEqualTo(NOW);
         assertThat(rig.member("beta").status()).isEqualTo(Status.ALIVE);
@@ -50,7 +50,7 @@ class NameClaimsTest {
     }
 
     @Test
-    void whereTheOldMachineIsSilentItHasItsNameAfterTheTimeOfTheProfile() {
+    void aSilentOldAddressDelaysTheClaimByTheReclaimTimeout() {
         rig.receive(Rig.address(3), new Dead(1, "beta", "gamma"));
         rig.receive(NOW, Rig.alive("beta", 9, 1));
         var silent = rig.opened.getLast();
@@ -76,7 +76,7 @@ class NameClaimsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ALIVE", "SUSPECT", "DEAD"})
-    void aNodeThatLearnsOfItsOldProcessOutbidsWhatIsOnItsWayAboutIt(Status status) {
+    void aRestartedNodeRaisesItsIncarnationAboveItsOldProcess(Status status) {
         var old = new NodeState("alpha", NOW, Bytes.of("meta"), 7, status, Versions.STANDARD);
         rig.alpha.streamReceived(
                 rig.now, Rig.address(3), new PushPull(false, List.of(old), Bytes.NIL));
@@ -86,11 +86,11 @@ class NameClaimsTest {
     }
 
     /** Advances the clock; the old address refuses connections, and all others respond. */
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         for (long end = rig.now + time.toNanos(); rig.now < end; ) {
             rig.run(Duration.ofMillis(10));
-            for (; answered < rig.sent.size(); answered++) {
-                answer(rig.sent.get(answered));
+            for (; acked < rig.sent.size(); acked++) {
+                ackPings(rig.sent.get(acked));
             }
             for (; refused < rig.opened.size(); refused++) {
                 var opened = rig.opened.get(refused);
@@ -101,7 +101,7 @@ class NameClaimsTest {
         }
     }
 
-    private void answer(Rig.Sent packet) {
+    private void ackPings(Rig.Sent packet) {
         for (var message : packet.messages()) {
             if (message instanceof Ping ping && !packet.to().equals(BEFORE)) {
                 rig.receive(packet.to(), new Ack(ping.sequence(), Bytes.NIL));

@@ -25,8 +25,8 @@ import javax.crypto.spec.SecretKeySpec;
 /** A test client that sends a node packets that no member would send. */
 final class Outsider implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 3_000;
-    private static final int ANSWER_MILLIS = 500;
+    private static final int TIMEOUT_MILLIS = 3_000;
+    private static final int RESPONSE_MILLIS = 500;
     private static final int ATTEMPTS = 20;
 
     private final InetSocketAddress node;
@@ -42,7 +42,7 @@ final class Outsider implements AutoCloseable {
         this.node = node;
         try {
             socket = new DatagramSocket(new InetSocketAddress(from, 0));
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,23 +76,23 @@ final class Outsider implements AutoCloseable {
     }
 
     /** Whether the node responds to a ping; lost pings are retried a few times. */
-    boolean isAnswered() {
+    boolean respondsToPing() {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var number = "%08x".formatted(++sequence);
             send(Hex.bytes("00 81 a5 5365714e6f ce " + number));
-            var answer = receive(ANSWER_MILLIS);
-            while (answer.isPresent()) {
-                if (HexFormat.of().formatHex(answer.get()).contains("a55365714e6fce" + number)) {
+            var response = receive(RESPONSE_MILLIS);
+            while (response.isPresent()) {
+                if (HexFormat.of().formatHex(response.get()).contains("a55365714e6fce" + number)) {
                     return true;
                 }
-                answer = receive(ANSWER_MILLIS);
+                response = receive(RESPONSE_MILLIS);
             }
         }
         return false;
     }
 
     /** Sends a message over TCP, and reads until the node closes the connection. */
-    byte[] ask(byte[] message) {
+    byte[] request(byte[] message) {
         try (var stream = connect()) {
             stream.getOutputStream().write(message);
             return readAll(stream);
@@ -101,8 +101,8 @@ final class Outsider implements AutoCloseable {
         }
     }
 
-    /** Like {@link #ask}, but byte by byte and without closing the output. */
-    byte[] askSlowly(byte[] message) {
+    /** Like {@link #request}, but byte by byte and without closing the output. */
+    byte[] requestSlowly(byte[] message) {
         try (var stream = connect()) {
             stream.setTcpNoDelay(true);
             for (var b : message) {
@@ -118,7 +118,7 @@ final class Outsider implements AutoCloseable {
     /** Opens a raw connection to the node. */
     Socket connect() throws IOException {
         var stream = new Socket();
-        stream.connect(node, PATIENCE_MILLIS);
+        stream.connect(node, TIMEOUT_MILLIS);
         stream.setSoTimeout(10_000);
         return stream;
     }
@@ -149,10 +149,10 @@ final class Outsider implements AutoCloseable {
 
     /** Encrypts a message for a TCP connection. */
     static byte[] encryptedStream(byte[] key, byte[] plain) {
-        var head = Hex.bytes("0a %08x".formatted(29 + plain.length));
+        var header = Hex.bytes("0a %08x".formatted(29 + plain.length));
         var out = new ByteArrayOutputStream();
-        out.writeBytes(head);
-        out.writeBytes(encrypted(1, key, plain, head));
+        out.writeBytes(header);
+        out.writeBytes(encrypted(1, key, plain, header));
         return out.toByteArray();
     }
 

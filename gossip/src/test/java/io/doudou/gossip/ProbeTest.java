@@ -80,7 +80,7 @@ class ProbeTest {
         var rig = new Rig(Profile.LAN).with("beta", "gamma", "delta", "epsilon", "zeta");
         rig.run(INTERVAL.multipliedBy(3));
         int score = rig.alpha.stats().healthScore();
-        rig.forget();
+        rig.clearRecorded();
         rig.run(INTERVAL.multipliedBy(20));
 
         assertThat(score).isPositive();
@@ -96,10 +96,10 @@ class ProbeTest {
         var rig = new Rig(Profile.STANDARD).with("beta", "gamma", "delta", "epsilon");
         rig.run(Profile.STANDARD.probeInterval());
         rig.run(Profile.STANDARD.probeTimeout());
-        var asked = rig.sent.stream().filter(each -> each.has(IndirectPing.class)).toList();
-        assertThat(asked).hasSize(3);
+        var indirectPings = rig.sent.stream().filter(each -> each.has(IndirectPing.class)).toList();
+        assertThat(indirectPings).hasSize(3);
 
-        for (var each : asked) {
+        for (var each : indirectPings) {
             var request = (IndirectPing) each.messages().getFirst();
             assertThat(request.nackWanted()).isTrue();
             rig.receive(each.to(), new Nack(request.sequence()));
@@ -128,7 +128,7 @@ class ProbeTest {
     void aPingToASuspectIncludesTheSuspicion() {
         var rig = new Rig(Profile.LAN).with("beta");
         rig.receive(Rig.address(2), new Suspect(1, "beta", "gamma"));
-        rig.forget();
+        rig.clearRecorded();
 
         rig.run(INTERVAL.multipliedBy(2));
 
@@ -152,7 +152,7 @@ class ProbeTest {
     }
 
     @Test
-    void aRefusedProbeIsOverAsSoonAsNacksMustBeThere() {
+    void aRefusedProbeEndsWhenNacksAreDue() {
         var rig = new Rig(Profile.STANDARD).with("beta");
         rig.run(Profile.STANDARD.probeInterval());
         rig.run(Profile.STANDARD.probeTimeout());
@@ -198,7 +198,7 @@ class ProbeTest {
         rig.run(Profile.STANDARD.probeTimeout());
         refuse(rig, 0);
         rig.receive(Rig.address(2), new Ack(ping.sequence(), Bytes.NIL));
-        rig.forget();
+        rig.clearRecorded();
 
         refuseConnections(rig, Duration.ofMillis(2_500));
 
@@ -222,7 +222,7 @@ class ProbeTest {
     void aSuspendedNodeSuspectsNoMemberAndSyncsAtOnce() {
         var rig = new Rig(Profile.STANDARD).with("beta", "gamma");
         rig.run(Profile.STANDARD.probeInterval());
-        rig.forget();
+        rig.clearRecorded();
 
         rig.now += Duration.ofSeconds(90).toNanos();
         rig.alpha.wake(rig.now);

@@ -41,7 +41,7 @@ class ReconnectorTest {
     }
 
     @Test
-    void aNameThatComesToLeadToAnotherClusterBringsBothTogether() {
+    void clustersMergeWhenASeedNameResolvesToTheOther() {
         var one = start("one", 0, "");
         var port = one.self().address().port();
         var two = start("two", 0, "127.1.0.1:%d, seeds.test:%d".formatted(port, port));
@@ -54,7 +54,7 @@ class ReconnectorTest {
     }
 
     @Test
-    void aSeedWithoutASeedIsFoundWithinTwoSecondsEachTimeItIsStartedAnew() {
+    void aRestartedSeedIsFoundWithinTwoSeconds() {
         var seed = start("seed", 0, "");
         var port = seed.self().address().port();
         var two = start("two", 0, "127.1.0.1:" + port);
@@ -64,14 +64,14 @@ class ReconnectorTest {
             started.remove(seed);
             seed.abandon();
             awaitMembers(MEETING_MAX, 2, two, three);
-            letPass(Duration.ofSeconds(2));
+            advance(Duration.ofSeconds(2));
             seed = start("seed", "127.1.0.1", port, "");
             awaitMembers(RESTART_MAX, 3, seed, two, three);
         }
     }
 
     @Test
-    void aMemberThatIsStartedAnewAfterTheOnlySeedIsGoneIsFoundWithinFiveSeconds() {
+    void aRestartedMemberIsFoundWithinFiveSecondsWithoutASeed() {
         var seed = start("seed", 0, "");
         var seeds = "127.1.0.1:" + seed.self().address().port();
         var two = start("two", 0, seeds);
@@ -83,7 +83,7 @@ class ReconnectorTest {
             var port = two.self().address().port();
             started.remove(two);
             two.abandon();
-            letPass(Duration.ofSeconds(pause));
+            advance(Duration.ofSeconds(pause));
             two = start("two", "127.1.0.2", port, seeds);
             awaitMembers(REUNION_MAX, 2, two, three);
         }
@@ -105,8 +105,8 @@ class ReconnectorTest {
         return cluster;
     }
 
-    private List<InetAddress> addresses(String asked) {
-        return asked.equals("seeds.test") ? name.get() : List.of(InetAddress.ofLiteral(asked));
+    private List<InetAddress> addresses(String host) {
+        return host.equals("seeds.test") ? name.get() : List.of(InetAddress.ofLiteral(host));
     }
 
     /** Advances the clock until each cluster lists this many members. */
@@ -118,7 +118,7 @@ class ReconnectorTest {
         }
     }
 
-    private void letPass(Duration time) {
+    private void advance(Duration time) {
         for (var end = ticker.nanos() + time.toNanos(); ticker.nanos() < end; ) {
             step();
         }

@@ -81,11 +81,11 @@ final class Rig implements Outlet {
             receive(address(i + 2), alive(names[i], i + 2, 1));
         }
         run(Duration.ofSeconds(20), false);
-        forget();
+        clearRecorded();
         return this;
     }
 
-    void forget() {
+    void clearRecorded() {
         sent.clear();
         opened.clear();
         events.clear();
@@ -109,18 +109,18 @@ final class Rig implements Outlet {
     /** Advances the clock; unless {@code silent}, every ping gets a response. */
     void run(Duration duration, boolean silent) {
         long end = now + duration.toNanos();
-        int answered = sent.size();
+        int acked = sent.size();
         while (alpha.nextWakeNanos() <= end) {
             now = Math.max(now, alpha.nextWakeNanos());
             alpha.wake(now);
-            for (; !silent && answered < sent.size(); answered++) {
-                answer(sent.get(answered));
+            for (; !silent && acked < sent.size(); acked++) {
+                ackPings(sent.get(acked));
             }
         }
         now = end;
     }
 
-    private void answer(Sent packet) {
+    private void ackPings(Sent packet) {
         for (var message : packet.messages) {
             if (message instanceof Ping ping) {
                 receive(packet.to, new Ack(ping.sequence(), Bytes.NIL));

@@ -28,49 +28,49 @@ class SeedRoundsTest {
     private final ManualTicker ticker = new ManualTicker();
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
-    private final List<Set<InetSocketAddress>> told = new ArrayList<>();
+    private final List<Set<InetSocketAddress>> resolved = new ArrayList<>();
     private final SeedRounds rounds =
             new SeedRounds(
                     new Resolver(ticker, name -> names.getOrDefault(name, List.of()), tasks::add),
                     ticker,
                     address -> address.getPort() == 1,
                     found -> {
-                        told.add(found.others());
+                        resolved.add(found.others());
                         isSeedItself = found.includesSelf();
                     });
     private boolean isSeedItself;
 
     @Test
-    void aNameThatLeadsElsewhereIsFollowedWithinHalfAMinute() throws Exception {
-        leads("seeds", OLD);
+    void aChangedDnsRecordIsNoticedWithinHalfAMinute() throws Exception {
+        setAddresses("seeds", OLD);
         rounds.add(Seeds.of("seeds:7946"));
         round(true);
-        leads("seeds", OLD, NEW);
+        setAddresses("seeds", OLD, NEW);
 
         round(false);
         round(true);
-        assertThat(told.getLast()).containsExactly(socket(OLD));
+        assertThat(resolved.getLast()).containsExactly(socket(OLD));
         assertThat(ticker.nanos()).isLessThanOrEqualTo(Duration.ofSeconds(30).toNanos());
         round(false);
-        assertThat(told.getLast()).containsExactly(socket(OLD), socket(NEW));
+        assertThat(resolved.getLast()).containsExactly(socket(OLD), socket(NEW));
     }
 
     @Test
-    void aNameThatIsNotKnownYetIsAskedForAgain() throws Exception {
+    void anUnresolvedNameIsLookedUpAgain() throws Exception {
         rounds.add(Seeds.of("seeds:7946"));
         round(true);
-        assertThat(told.getLast()).isEmpty();
-        leads("seeds", NEW);
+        assertThat(resolved.getLast()).isEmpty();
+        setAddresses("seeds", NEW);
 
         round(true);
         round(false);
 
-        assertThat(told.getLast()).containsExactly(socket(NEW));
+        assertThat(resolved.getLast()).containsExactly(socket(NEW));
     }
 
     @Test
     void aNameServerThatFailsTakesNoAddressAway() throws Exception {
-        leads("seeds", OLD);
+        setAddresses("seeds", OLD);
         rounds.add(Seeds.of("seeds:7946"));
         round(true);
         names.clear();
@@ -80,38 +80,38 @@ class SeedRoundsTest {
             round(true);
         }
 
-        assertThat(told).hasSize(7).allMatch(Set.of(socket(OLD))::equals);
+        assertThat(resolved).hasSize(7).allMatch(Set.of(socket(OLD))::equals);
     }
 
     @Test
     void aMemberIsNoSeedOfItself() throws Exception {
-        leads("seeds", OLD);
+        setAddresses("seeds", OLD);
         rounds.add(Seeds.of("seeds:1"));
         round(true);
 
-        assertThat(told).containsExactly(Set.of());
+        assertThat(resolved).containsExactly(Set.of());
         assertThat(isSeedItself).isTrue();
     }
 
     @Test
-    void aNameIsAskedForEverySecondAfterItsMemberWentAway() throws Exception {
-        leads("seeds", OLD);
+    void aSeedNameIsResolvedEverySecondAfterItsMemberIsGone() throws Exception {
+        setAddresses("seeds", OLD);
         rounds.add(Seeds.of("seeds:7946"));
         round(true);
-        leads("seeds", NEW);
+        setAddresses("seeds", NEW);
         var gone = ticker.nanos();
 
         rounds.gone(socket(OLD));
         ticker.advance(Duration.ofNanos(rounds.nextWakeNanos() - gone));
         round(true);
 
-        assertThat(told.getLast()).containsExactly(socket(NEW));
+        assertThat(resolved.getLast()).containsExactly(socket(NEW));
         assertThat(ticker.nanos() - gone).isLessThanOrEqualTo(Duration.ofSeconds(2).toNanos());
     }
 
     @Test
-    void seedsThatDoNotRespondAreAskedMoreAndMoreRarelyUpToALimit() throws Exception {
-        leads("seeds", OLD);
+    void unresponsiveSeedsAreRetriedWithCappedBackoff() throws Exception {
+        setAddresses("seeds", OLD);
         rounds.add(Seeds.of("seeds:7946"));
         var pauses = new ArrayList<Duration>();
         for (int i = 0; i < 6; i++) {
@@ -138,19 +138,19 @@ class SeedRoundsTest {
     /**
      * Runs the next round of a member that is not alone.
      *
-     * @param asks whether the round queries DNS; the result arrives after the round, unless nothing
-     *     was cached before
+     * @param queriesDns whether the round queries DNS; the result arrives after the round, unless
+     *     nothing was cached before
      */
-    private void round(boolean asks) throws InterruptedException {
+    private void round(boolean queriesDns) throws InterruptedException {
         rounds.wake(ticker.nanos(), false);
-        if (asks) {
+        if (queriesDns) {
             tasks.take().run();
         }
         assertThat(tasks).isEmpty();
         ticker.advance(Duration.ofNanos(rounds.nextWakeNanos() - ticker.nanos()));
     }
 
-    private void leads(String name, String... addresses) {
+    private void setAddresses(String name, String... addresses) {
         names.put(name, List.of(addresses).stream().map(InetAddress::ofLiteral).toList());
     }
 

@@ -57,7 +57,7 @@ class StateMachineVectorsTest {
 
     private final PacketCodec codec = packets(Envelope.plain());
     private final List<String> events = new ArrayList<>();
-    private final BroadcastQueue news = new BroadcastQueue(PacketCodec.PARTS_MAX);
+    private final BroadcastQueue changeQueue = new BroadcastQueue(PacketCodec.PARTS_MAX);
     private final Awareness awareness = new Awareness(8);
     private final MemberTable table =
             new MemberTable("alpha", new Random(2), Duration.ofSeconds(30).toNanos());
@@ -162,11 +162,11 @@ class StateMachineVectorsTest {
         } else {
             var meta = node.equals("alpha") ? Bytes.NIL : M1;
             meta = input.contains("new meta") || input.contains("other meta") ? M2 : meta;
-            rules.alive(now, alive(node, incarnation, place(node, input), meta));
+            rules.alive(now, alive(node, incarnation, addressOf(node, input), meta));
         }
     }
 
-    private static Address place(String node, String input) {
+    private static Address addressOf(String node, String input) {
         if (input.contains("other port")) {
             return OTHER_PORT;
         }
@@ -223,7 +223,7 @@ class StateMachineVectorsTest {
     private List<PacketMessage> sent() {
         var messages = new ArrayList<PacketMessage>();
         var queued = new ArrayList<byte[]>();
-        news.take(100_000, 0, 1, queued);
+        changeQueue.take(100_000, 0, 1, queued);
         for (var message : queued) {
             messages.addAll(accepted(codec, codec.seal(List.of(message), Checksum.LEFT_OUT)));
         }
@@ -262,13 +262,13 @@ class StateMachineVectorsTest {
         var setup = new Setup(self, Dialect.MEMBERLIST, profile, Limits.STANDARD);
         return new StateRules(
                 setup,
-                new AsTheOriginal(),
+                new MemberlistAdmission(),
                 codec,
-                new StateRules.Parts(table, news, awareness, timers, new Ears()));
+                new StateRules.Parts(table, changeQueue, awareness, timers, new ChangeRecorder()));
     }
 
     /** Makes only the few checks that memberlist makes. */
-    private static final class AsTheOriginal implements Admission {
+    private static final class MemberlistAdmission implements Admission {
         @Override
         public Optional<String> refusal(Alive alive) {
             var versions = alive.versions();
@@ -280,13 +280,13 @@ class StateMachineVectorsTest {
         }
 
         @Override
-        public boolean understands(Versions theirs, Versions ours) {
+        public boolean isCompatible(Versions theirs, Versions ours) {
             return true;
         }
     }
 
     /** Records events under the names that the vectors use. */
-    private final class Ears implements StateRules.Changes {
+    private final class ChangeRecorder implements StateRules.Changes {
         @Override
         public void changed(long nowNanos, MemberEvent event) {
             var name = event.member().name();

@@ -45,14 +45,14 @@ final class GrpcClient implements Protocol.Client {
         var path = "/" + node.service() + "." + call.procedure().replace('.', '/');
         var headers = headers(call, form);
         var type = form.contentType();
-        var answer =
+        var response =
                 call.isSending()
                         ? call.post(path, headers, type, json -> form.fromJson(sent, json))
                         : call.post(path, headers, type, form.message(sent, call.argument()));
         try {
             return call.isReceiving()
-                    ? opened(call, answer, form, received)
-                    : read(answer, form, received);
+                    ? streamOutcome(call, response, form, received)
+                    : read(response, form, received);
         } catch (Malformed broken) {
             throw new Malformed(call.label() + ": " + broken.getMessage(), broken);
         }
@@ -90,43 +90,43 @@ final class GrpcClient implements Protocol.Client {
         return Math.clamp(leftNanos / 1_000_000, 1, TIMEOUT_MAX) + "m";
     }
 
-    private Outcome read(HttpResponse answer, MessageForm form, MessageShape shape) {
-        var trailers = answer.trailers();
-        var isBare = trailers.get(GrpcStatus.STATUS) == null;
-        var fault = GrpcStatus.fault(isBare ? answer.headers() : trailers);
+    private Outcome read(HttpResponse response, MessageForm form, MessageShape shape) {
+        var trailers = response.trailers();
+        var isTrailersOnly = trailers.get(GrpcStatus.STATUS) == null;
+        var fault = GrpcStatus.fault(isTrailersOnly ? response.headers() : trailers);
         return fault == null
-                ? new Outcome.Done(answer.headers(), form.unframedValue(shape, message(answer)))
-                : new Outcome.Failed(answer.headers(), fault);
+                ? new Outcome.Done(response.headers(), form.unframedValue(shape, message(response)))
+                : new Outcome.Failed(response.headers(), fault);
     }
 
-    private byte[] message(HttpResponse answer) {
-        if (answer.content().length == 0) {
+    private byte[] message(HttpResponse response) {
+        if (response.content().length == 0) {
             throw new Malformed("the response has no message");
         }
         try {
-            var isGzip = GrpcFrames.isGzip(answer.headers());
-            return GrpcFrames.only(answer.content(), node.messageBytesMax(), isGzip);
+            var isGzip = GrpcFrames.isGzip(response.headers());
+            return GrpcFrames.singleMessage(response.content(), node.messageBytesMax(), isGzip);
         } catch (Fault unreadable) {
             throw new Malformed(unreadable.detail(), unreadable);
         }
     }
 
     /** A node that refuses the call sends its status in the headers, without trailers. */
-    private Outcome opened(
-            NodeCall call, HttpResponse answer, MessageForm form, MessageShape shape) {
-        var headers = answer.headers();
+    private Outcome streamOutcome(
+            NodeCall call, HttpResponse response, MessageForm form, MessageShape shape) {
+        var headers = response.headers();
         try {
-            var isBare = headers.get(GrpcStatus.STATUS) != null;
-            var fault = isBare ? GrpcStatus.fault(headers) : null;
+            var isTrailersOnly = headers.get(GrpcStatus.STATUS) != null;
+            var fault = isTrailersOnly ? GrpcStatus.fault(headers) : null;
             if (fault != null) {
-                closeQuietly(answer.stream());
+                closeQuietly(response.stream());
                 return new Outcome.Failed(headers, fault);
             }
             var frames = new GrpcFrames(node.messageBytesMax(), GrpcFrames.isGzip(headers));
             return new Outcome.Streaming(
-                    headers, new NodeMessages(call.label(), answer, frames, form, shape));
+                    headers, new NodeMessages(call.label(), response, frames, form, shape));
         } catch (Malformed | Fault broken) {
-            closeQuietly(answer.stream());
+            closeQuietly(response.stream());
             throw new Malformed(String.valueOf(broken.getMessage()), broken);
         }
     }

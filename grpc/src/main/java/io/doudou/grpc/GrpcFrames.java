@@ -32,14 +32,14 @@ final class GrpcFrames {
 
     static final String ACCEPTED = "identity,gzip";
 
-    private static final int HEAD_BYTES = 5;
-    private static final int FIRST_BYTES = 4 << 10;
+    private static final int HEADER_BYTES = 5;
+    private static final int INITIAL_BYTES = 4 << 10;
     private static final int READ_BYTES = 16 << 10;
 
     private final int messageBytesMax;
     private final boolean isGzip;
-    private final byte[] head = new byte[HEAD_BYTES];
-    private int headBytes;
+    private final byte[] header = new byte[HEADER_BYTES];
+    private int headerBytes;
     private byte[] message = {};
     private int at;
     private int length;
@@ -82,12 +82,12 @@ final class GrpcFrames {
      *
      * @throws Fault as {@link #read}, and 400 when there is none, or more than one
      */
-    static byte[] only(byte[] body, int messageBytesMax, boolean isGzip) {
-        if (body.length >= HEAD_BYTES
+    static byte[] singleMessage(byte[] body, int messageBytesMax, boolean isGzip) {
+        if (body.length >= HEADER_BYTES
                 && body[0] == 0
-                && length(body) == body.length - HEAD_BYTES
-                && body.length - HEAD_BYTES <= messageBytesMax) {
-            return Arrays.copyOfRange(body, HEAD_BYTES, body.length);
+                && length(body) == body.length - HEADER_BYTES
+                && body.length - HEADER_BYTES <= messageBytesMax) {
+            return Arrays.copyOfRange(body, HEADER_BYTES, body.length);
         }
         var found = new ArrayList<byte[]>(1);
         var frames = new GrpcFrames(messageBytesMax, isGzip);
@@ -106,17 +106,17 @@ final class GrpcFrames {
      */
     void read(ByteBuffer in, Consumer<byte[]> messages) {
         while (in.hasRemaining()) {
-            if (headBytes < HEAD_BYTES) {
-                head[headBytes++] = in.get();
-                if (headBytes == HEAD_BYTES) {
+            if (headerBytes < HEADER_BYTES) {
+                header[headerBytes++] = in.get();
+                if (headerBytes == HEADER_BYTES) {
                     begin();
                 }
             } else {
                 take(in);
             }
-            if (headBytes == HEAD_BYTES && at == length) {
-                headBytes = 0;
-                messages.accept(head[0] == 0 ? message : decompressed());
+            if (headerBytes == HEADER_BYTES && at == length) {
+                headerBytes = 0;
+                messages.accept(header[0] == 0 ? message : decompressed());
                 message = new byte[0];
             }
         }
@@ -125,10 +125,11 @@ final class GrpcFrames {
     /**
      * Reads the next message of a stream; null at its end. Blocks.
      *
-     * @param kept called after each read with the size of the buffer for the incomplete message
+     * @param onBuffered called after each read with the size of the buffer for the incomplete
+     *     message
      * @throws Fault as {@link #read} and {@link #end}
      */
-    byte @Nullable [] next(InputStream in, IntConsumer kept) throws IOException {
+    byte @Nullable [] next(InputStream in, IntConsumer onBuffered) throws IOException {
         buffer = buffer.length == 0 ? new byte[READ_BYTES] : buffer;
         while (messages.isEmpty()) {
             var count = in.read(buffer);
@@ -137,7 +138,7 @@ final class GrpcFrames {
                 return null;
             }
             read(ByteBuffer.wrap(buffer, 0, count), messages::add);
-            kept.accept(message.length);
+            onBuffered.accept(message.length);
         }
         return messages.remove();
     }
@@ -148,31 +149,31 @@ final class GrpcFrames {
      * @throws Fault 400 when the last message is incomplete
      */
     void end() {
-        if (headBytes > 0) {
+        if (headerBytes > 0) {
             throw malformed("The last message is cut off.");
         }
     }
 
     private void begin() {
-        if (head[0] == 1 && !isGzip) {
+        if (header[0] == 1 && !isGzip) {
             throw malformed("A message is compressed, but grpc-encoding is not gzip.");
         }
-        if (head[0] != 0 && head[0] != 1) {
+        if (header[0] != 0 && header[0] != 1) {
             throw malformed("The bytes are not a gRPC frame.");
         }
-        var size = length(head);
+        var size = length(header);
         if (size > messageBytesMax) {
             throw tooLarge();
         }
         length = (int) size;
         at = 0;
-        message = new byte[Math.min(length, FIRST_BYTES)];
+        message = new byte[Math.min(length, INITIAL_BYTES)];
     }
 
-    private static long length(byte[] head) {
+    private static long length(byte[] header) {
         var size = 0L;
-        for (int i = 1; i < HEAD_BYTES; i++) {
-            size = size << 8 | (head[i] & 0xFF);
+        for (int i = 1; i < HEADER_BYTES; i++) {
+            size = size << 8 | (header[i] & 0xFF);
         }
         return size;
     }

@@ -35,7 +35,7 @@ final class GrpcServer implements Protocol.Server {
     /** The header in which clients of go-micro name the encoding of messages. */
     private static final String MICRO_CONTENT_TYPE = "X-Content-Type";
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /** Headers of plain HTTP responses, which are not passed on as gRPC metadata. */
     private static final Set<String> BODY_HEADERS =
@@ -106,14 +106,16 @@ final class GrpcServer implements Protocol.Server {
         var shape = shape(procedure, form);
         var isGzip = GrpcFrames.isGzip(headers);
         var call =
-                request.call(Value.json(NOTHING))
+                request.call(Value.json(EMPTY))
                         .with(CallMetadata.of(headers))
                         .answeredIn(form.encoding(shape.response()));
         if (procedure.takesStream()) {
             var frames = new GrpcFrames(application.messageBytesMax(), isGzip);
             call = call.with(new RequestMessages(request, frames, form, shape.request()));
         } else {
-            var message = GrpcFrames.only(request.content(), application.messageBytesMax(), isGzip);
+            var message =
+                    GrpcFrames.singleMessage(
+                            request.content(), application.messageBytesMax(), isGzip);
             call = call.with(form.unframedValue(shape.request(), message));
         }
         return reply(request.head(), procedure, form, shape, procedure.call(call));
@@ -150,13 +152,13 @@ final class GrpcServer implements Protocol.Server {
             case Outcome.Done done ->
                     new Reply.Whole(
                             200,
-                            opened(head, done.headers()),
+                            responseHeaders(head, done.headers()),
                             message(form, shape, done.value()),
                             GrpcStatus.OK);
             case Outcome.Streaming streaming ->
                     new Reply.Streaming(
                             200,
-                            opened(head, streaming.headers()),
+                            responseHeaders(head, streaming.headers()),
                             new ResponseMessages(
                                     streaming.values(),
                                     json -> message(form, shape, Value.json(json)),
@@ -168,15 +170,15 @@ final class GrpcServer implements Protocol.Server {
     private static byte[] message(MessageForm form, ProcedureShape shape, Value value) {
         try {
             return form.message(shape.response(), value);
-        } catch (IllegalArgumentException unfit) {
-            throw MessageForm.unencodable(unfit);
+        } catch (IllegalArgumentException unencodable) {
+            throw MessageForm.unencodable(unencodable);
         }
     }
 
     /** Sends gRPC's "trailers-only" response: no message, and the status in the headers. */
     @Override
     public Reply refused(Head head, Outcome.Failed refusal) {
-        var headers = opened(head, refusal.headers());
+        var headers = responseHeaders(head, refusal.headers());
         if (refusal.fault().code().equals("encoding.unsupported")) {
             headers.set(GrpcFrames.ACCEPT_ENCODING, GrpcFrames.ACCEPTED);
         }
@@ -184,7 +186,7 @@ final class GrpcServer implements Protocol.Server {
         for (int i = 0; i < status.count(); i++) {
             headers.add(status.name(i), status.value(i));
         }
-        return new Reply.Whole(200, headers, NOTHING, HeaderList.of());
+        return new Reply.Whole(200, headers, EMPTY, HeaderList.of());
     }
 
     private static HeaderList failure(Head head, @Nullable Procedure procedure, Fault fault) {
@@ -193,16 +195,16 @@ final class GrpcServer implements Protocol.Server {
     }
 
     /** The headers of a response, successful or not. */
-    private static HeaderList opened(Head head, HeaderList from) {
+    private static HeaderList responseHeaders(Head head, HeaderList from) {
         var type = head.headers().get(CONTENT_TYPE);
-        var opened = new HeaderList();
-        opened.add(CONTENT_TYPE, type == null ? TYPE : type);
+        var responseHeaders = new HeaderList();
+        responseHeaders.add(CONTENT_TYPE, type == null ? TYPE : type);
         for (int i = 0; i < from.count(); i++) {
             if (isMetadata(from.name(i))) {
-                opened.add(from.name(i), from.value(i));
+                responseHeaders.add(from.name(i), from.value(i));
             }
         }
-        return opened;
+        return responseHeaders;
     }
 
     private static boolean isMetadata(String name) {

@@ -56,9 +56,9 @@ final class GrpcServices {
     }
 
     private void add(
-            Map<String, Procedure> all, String name, ServiceShapes shapes, Served.Own answers) {
+            Map<String, Procedure> all, String name, ServiceShapes shapes, Served.Own handler) {
         var path = "/" + shapes.packageName() + "." + name.replace('.', '/');
-        all.put(path, application.own(name, shapes, answers));
+        all.put(path, application.own(name, shapes, handler));
     }
 
     /** Created at the first request for them, because most programs never get one. */

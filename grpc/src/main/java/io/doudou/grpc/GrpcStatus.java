@@ -107,7 +107,7 @@ final class GrpcStatus {
      */
     static HeaderList failed(String service, Fault fault, boolean isMicro) {
         var error = MicroError.of(service, fault);
-        var text = isMicro ? error.json() : cut(fault.detail());
+        var text = isMicro ? error.json() : truncated(fault.detail());
         var code = code(fault);
         var details = new ProtoFields().number(1, code).text(2, text);
         details.message(3, any(MICRO_ERROR, micro(error)));
@@ -132,7 +132,7 @@ final class GrpcStatus {
         return new ProtoFields()
                 .text(1, error.id())
                 .number(2, error.code())
-                .text(3, cut(error.detail()))
+                .text(3, truncated(error.detail()))
                 .text(4, error.reason());
     }
 
@@ -154,7 +154,7 @@ final class GrpcStatus {
         return new ProtoFields().text(1, first).text(2, second);
     }
 
-    private static String cut(String text) {
+    private static String truncated(String text) {
         return text.length() <= DETAIL_CHARS_MAX ? text : text.substring(0, DETAIL_CHARS_MAX);
     }
 
@@ -163,8 +163,8 @@ final class GrpcStatus {
      *
      * @throws Malformed when there is no status
      */
-    static @Nullable Fault fault(HeaderList fields) {
-        var header = fields.get(STATUS);
+    static @Nullable Fault fault(HeaderList trailers) {
+        var header = trailers.get(STATUS);
         if (header == null || !header.matches("[0-9]{1,9}")) {
             throw new Malformed("the response has no field " + STATUS);
         }
@@ -172,9 +172,9 @@ final class GrpcStatus {
         if (code == 0) {
             return null;
         }
-        var message = fields.get(MESSAGE);
+        var message = trailers.get(MESSAGE);
         var status = new GrpcStatus(code, message == null ? "" : decoded(message));
-        var details = fields.get(DETAILS);
+        var details = trailers.get(DETAILS);
         if (details != null) {
             status.details(details);
         }
@@ -284,11 +284,11 @@ final class GrpcStatus {
     }
 
     /** Decodes a percent-encoded header; invalid escapes stay as they are. */
-    static String decoded(String field) {
-        var out = new ByteArrayOutputStream(field.length());
-        for (int i = 0; i < field.length(); i++) {
-            var octet = field.charAt(i) == '%' ? octet(field, i + 1) : -1;
-            out.write(octet < 0 ? field.charAt(i) : octet);
+    static String decoded(String header) {
+        var out = new ByteArrayOutputStream(header.length());
+        for (int i = 0; i < header.length(); i++) {
+            var octet = header.charAt(i) == '%' ? octet(header, i + 1) : -1;
+            out.write(octet < 0 ? header.charAt(i) : octet);
             i += octet < 0 ? 0 : 2;
         }
         return out.toString(StandardCharsets.UTF_8);

@@ -22,25 +22,25 @@ import java.io.InterruptedIOException;
  */
 final class NodeMessages implements Source<byte[]> {
 
-    private final String what;
-    private final HttpResponse answer;
+    private final String label;
+    private final HttpResponse response;
     private final InputStream body;
     private final GrpcFrames frames;
     private final MessageForm form;
     private final MessageShape shape;
 
     /**
-     * @param what the prefix of error messages: {@code Watch of shop at http://10.0.0.5:6060}
+     * @param label the prefix of error messages: {@code Watch of shop at http://10.0.0.5:6060}
      */
     NodeMessages(
-            String what,
-            HttpResponse answer,
+            String label,
+            HttpResponse response,
             GrpcFrames frames,
             MessageForm form,
             MessageShape shape) {
-        this.what = what;
-        this.answer = answer;
-        this.body = answer.stream();
+        this.label = label;
+        this.response = response;
+        this.body = response.stream();
         this.frames = frames;
         this.form = form;
         this.shape = shape;
@@ -54,19 +54,19 @@ final class NodeMessages implements Source<byte[]> {
             if (message != null) {
                 return form.unframedToJson(shape, message);
             }
-            var isBare = answer.headers().get(GrpcStatus.STATUS) != null;
-            fault = GrpcStatus.fault(isBare ? answer.headers() : answer.trailers());
+            var isTrailersOnly = response.headers().get(GrpcStatus.STATUS) != null;
+            fault = GrpcStatus.fault(isTrailersOnly ? response.headers() : response.trailers());
         } catch (Fault | Malformed broken) {
             var why =
                     broken instanceof Fault unreadable ? unreadable.detail() : broken.getMessage();
-            throw new Malformed(what + ": " + why, broken);
+            throw new Malformed(label + ": " + why, broken);
         } catch (InterruptedIOException interrupted) {
-            throw new Cancelled(what + ": interrupted", interrupted);
+            throw new Cancelled(label + ": interrupted", interrupted);
         } catch (IOException broken) {
             if (broken.getCause() instanceof ServiceException known) {
                 throw known;
             }
-            throw new Unknown(what + ": the stream broke off: " + broken.getMessage(), broken);
+            throw new Unknown(label + ": the stream broke off: " + broken.getMessage(), broken);
         }
         if (fault != null) {
             throw fault;

@@ -13,31 +13,31 @@ import java.util.function.UnaryOperator;
 /** The messages that a method streams, and the status of the call after them. */
 final class ResponseMessages implements Reply.Pieces {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final Source<byte[]> values;
-    private final UnaryOperator<byte[]> form;
-    private final Function<Fault, HeaderList> statuses;
+    private final UnaryOperator<byte[]> encoder;
+    private final Function<Fault, HeaderList> toTrailers;
     private volatile @Nullable Fault failure;
 
     /**
-     * @param form converts the JSON of a value to a framed message
-     * @param statuses converts a fault to trailers
+     * @param encoder converts the JSON of a value to a framed message
+     * @param toTrailers converts a fault to trailers
      */
     ResponseMessages(
             Source<byte[]> values,
-            UnaryOperator<byte[]> form,
-            Function<Fault, HeaderList> statuses) {
+            UnaryOperator<byte[]> encoder,
+            Function<Fault, HeaderList> toTrailers) {
         this.values = values;
-        this.form = form;
-        this.statuses = statuses;
+        this.encoder = encoder;
+        this.toTrailers = toTrailers;
     }
 
     @Override
     public byte @Nullable [] next() {
         try {
             byte @Nullable [] json = failure == null ? values.next() : null;
-            return json == null ? null : form.apply(json);
+            return json == null ? null : encoder.apply(json);
         } catch (Fault failed) {
             failure = failed;
             return null;
@@ -47,7 +47,7 @@ final class ResponseMessages implements Reply.Pieces {
     @Override
     public Reply.End end(@Nullable Fault reason) {
         var fault = reason == null ? failure : reason;
-        return new Reply.End(NOTHING, fault == null ? GrpcStatus.OK : statuses.apply(fault));
+        return new Reply.End(EMPTY, fault == null ? GrpcStatus.OK : toTrailers.apply(fault));
     }
 
     @Override

@@ -2,7 +2,7 @@
  * gRPC over HTTP/2 on the port of an application: calls of its procedures in protobuf and JSON,
  * health and reflection.
  *
- * <p>Sees {@code protobuf}. Begin with {@link io.doudou.grpc.GrpcPlugin}, then {@code GrpcServer}.
+ * <p>Uses {@code protobuf}. Begin with {@link io.doudou.grpc.GrpcPlugin}, then {@code GrpcServer}.
  */
 @NullMarked
 package io.doudou.grpc;

@@ -30,14 +30,14 @@ final class AdvertisedAddress {
      */
     static String address(
             Settings settings, String listening, Supplier<Optional<String>> registry) {
-        var chosen = settings.get(HttpOptions.ADVERTISE);
-        if (chosen.contains("://")) {
-            return chosen;
+        var configured = settings.get(HttpOptions.ADVERTISE);
+        if (configured.contains("://")) {
+            return configured;
         }
-        if (!chosen.isEmpty()) {
-            return with(chosen, URI.create(listening));
+        if (!configured.isEmpty()) {
+            return baseUrl(configured, URI.create(listening));
         }
-        if (!isEverywhere(settings.get(HttpOptions.HOST))) {
+        if (!isWildcard(settings.get(HttpOptions.HOST))) {
             return listening;
         }
         var host =
@@ -46,21 +46,21 @@ final class AdvertisedAddress {
                         .filter(text -> !text.isEmpty())
                         .map(MachineName::complete)
                         .or(registry)
-                        .orElseGet(AdvertisedAddress::ofMachine);
-        return with(bracketed(host), URI.create(listening));
+                        .orElseGet(AdvertisedAddress::machineAddress);
+        return baseUrl(bracketed(host), URI.create(listening));
     }
 
-    private static boolean isEverywhere(String host) {
+    private static boolean isWildcard(String host) {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
     }
 
     /** Adds the scheme, and the listening port unless the host has one, such as a router's. */
-    private static String with(String host, URI listening) {
+    private static String baseUrl(String host, URI listening) {
         var hasPort = host.lastIndexOf(':') > host.lastIndexOf(']');
         return listening.getScheme() + "://" + (hasPort ? host : host + ":" + listening.getPort());
     }
 
-    private static String ofMachine() {
+    private static String machineAddress() {
         return OwnAddress.all().stream().findFirst().map(OwnAddress::text).orElse(LOOPBACK);
     }
 

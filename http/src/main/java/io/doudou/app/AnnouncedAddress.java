@@ -22,21 +22,21 @@ record AnnouncedAddress(String address, Map<String, String> metadata) {
     static AnnouncedAddress http(String protocol, String address) {
         return protocol.equals(CallProtocols.HTTP)
                 ? new AnnouncedAddress(address, Map.of(CallProtocols.PROTOCOL, CallProtocols.HTTP))
-                : in(protocol, protocol, address);
+                : overTransport(protocol, protocol, address);
     }
 
     /** Returns a copy with the management port, if there is a separate one. */
-    AnnouncedAddress withPages(Listening server) {
+    AnnouncedAddress withManagementPort(Listening server) {
         if (!(server instanceof SeveralPorts several)) {
             return this;
         }
         var more = new HashMap<>(metadata);
-        more.put(Sighting.PAGES_PORT, Integer.toString(several.pagesPort()));
+        more.put(Sighting.PAGES_PORT, Integer.toString(several.managementPort()));
         return new AnnouncedAddress(address, more);
     }
 
     /** A node that is called over a transport. */
-    static AnnouncedAddress in(String protocol, String transport, String address) {
+    static AnnouncedAddress overTransport(String protocol, String transport, String address) {
         return new AnnouncedAddress(
                 address,
                 Map.of(CallProtocols.PROTOCOL, protocol, CallProtocols.TRANSPORT, transport));

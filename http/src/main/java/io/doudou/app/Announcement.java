@@ -59,7 +59,7 @@ final class Announcement {
         byName.values().forEach(all -> services.add(service(settings, all, announced, random)));
     }
 
-    void make() {
+    void register() {
         for (var service : services) {
             registry.register(service);
         }
@@ -73,7 +73,7 @@ final class Announcement {
         return List.copyOf(services);
     }
 
-    void takeBack() {
+    void deregister() {
         services.forEach(registry::deregister);
     }
 
@@ -84,9 +84,9 @@ final class Announcement {
             AnnouncedAddress announced,
             RandomGenerator random) {
         var routes = all.getFirst();
-        var chosen = settings.get(ApplicationOptions.NODE_ID);
+        var configured = settings.get(ApplicationOptions.NODE_ID);
         // Uniqueness is enough, and UUID.randomUUID() would initialize the JDK's cryptography.
-        var id = chosen.isEmpty() ? new UUID(random.nextLong(), random.nextLong()) : chosen;
+        var id = configured.isEmpty() ? new UUID(random.nextLong(), random.nextLong()) : configured;
         var node =
                 new Node(
                         routes.service() + "-" + id,
@@ -106,7 +106,10 @@ final class Announcement {
         if (document.isEmpty()) {
             return routes.list().stream()
                     .flatMap(route -> route.procedure().stream())
-                    .map(known -> new Endpoint(known.name(), PLACEHOLDER, PLACEHOLDER, Map.of()))
+                    .map(
+                            procedure ->
+                                    new Endpoint(
+                                            procedure.name(), PLACEHOLDER, PLACEHOLDER, Map.of()))
                     .toList();
         }
         try (var in = document.get()) {
@@ -133,9 +136,9 @@ final class Announcement {
 
     /** The configured version, else the one in the manifest of the interface's jar. */
     private static String version(Settings settings, Routes routes) {
-        var chosen = settings.get(ApplicationOptions.SERVICE_VERSION);
-        if (!chosen.isEmpty()) {
-            return chosen;
+        var configured = settings.get(ApplicationOptions.SERVICE_VERSION);
+        if (!configured.isEmpty()) {
+            return configured;
         }
         return Optional.ofNullable(routes.contract().getPackage().getImplementationVersion())
                 .orElse("");

@@ -91,12 +91,12 @@ public final class Application implements AutoCloseable {
     private volatile boolean ready;
     private volatile Admission admission = Admission.open();
     private Optional<Tracing> tracing;
-    private boolean isBrokerKnown;
+    private boolean isBrokerRequested;
     private boolean closed;
 
     private Application(
-            Settings chosen, Plugins plugins, Launch launch, @Nullable Backbone backbone) {
-        this.settings = ServerAddress.placed(chosen);
+            Settings configured, Plugins plugins, Launch launch, @Nullable Backbone backbone) {
+        this.settings = ServerAddress.applyTo(configured);
         this.managementExtensions = plugins.managementExtensions();
         this.options = plugins.options();
         this.protocols = plugins.protocols(settings);
@@ -107,7 +107,7 @@ public final class Application implements AutoCloseable {
                 backbone == null
                         ? Connections.open(
                                 settings, plugins, protocols, this::advertised, random, ticker)
-                        : Connections.within(
+                        : Connections.onBackbone(
                                 backbone, settings, plugins, protocols, random, ticker);
         tracing.ifPresent(connections.clients().filters()::trace);
     }
@@ -127,8 +127,8 @@ public final class Application implements AutoCloseable {
      *
      * @throws IllegalArgumentException when an option has the name of another one
      */
-    public static Application from(String[] arguments, Option<?>... own) {
-        var plugins = Plugins.find(own);
+    public static Application from(String[] arguments, Option<?>... programOptions) {
+        var plugins = Plugins.find(programOptions);
         var launch = Launch.of(arguments, plugins);
         try {
             return open(launch.settings(), plugins, launch, null);
@@ -230,7 +230,7 @@ public final class Application implements AutoCloseable {
      */
     public Application tracing(Tracing recorder) {
         checkNotStarted();
-        if (isBrokerKnown) {
+        if (isBrokerRequested) {
             throw new IllegalStateException(
                     "call tracing() before broker(), or messages would not be traced");
         }
@@ -252,7 +252,7 @@ public final class Application implements AutoCloseable {
 
     /** Subscribes one receiver, as {@link #subscribe(Listeners)}. */
     public Application subscribe(String topic, Receiver receiver, Terms terms) {
-        return subscribe(Listeners.none().on(topic, receiver).terms(usual -> terms));
+        return subscribe(Listeners.none().on(topic, receiver).terms(defaults -> terms));
     }
 
     /**
@@ -314,13 +314,14 @@ public final class Application implements AutoCloseable {
 
     /** Returns the broker selected by {@code GDD_BROKER}, for generated publishers. */
     public Broker broker() {
-        isBrokerKnown = true;
-        return tracing.<Broker>map(by -> new TracedBroker(by, brokerName(), connections.broker()))
+        isBrokerRequested = true;
+        return tracing.<Broker>map(
+                        recorder -> new TracedBroker(recorder, brokerName(), connections.broker()))
                 .orElse(connections.broker());
     }
 
     private String brokerName() {
-        return connections.shares() ? Plugins.MEMORY : settings.get(ApplicationOptions.BROKER);
+        return connections.isShared() ? Plugins.MEMORY : settings.get(ApplicationOptions.BROKER);
     }
 
     /**
@@ -345,13 +346,13 @@ public final class Application implements AutoCloseable {
                 server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
                 settings.get(ClientOptions.TIMEOUT),
                 settings.get(ClientOptions.GZIP),
-                Clients.limits(settings).answerBytesMax(),
+                Clients.limits(settings).responseBytesMax(),
                 ticker);
     }
 
     private Client clientOf(String name) {
-        var here = running;
-        var local = here == null ? null : here.clients().get(name);
+        var parts = running;
+        var local = parts == null ? null : parts.clients().get(name);
         return local == null ? connections.clients().client(name) : local;
     }
 
@@ -364,15 +365,16 @@ public final class Application implements AutoCloseable {
         checkNotStarted();
         jobs.check(!services.isEmpty());
         admission = Admission.of(authenticators, settings, ticker);
-        if (admission.isAsked()) {
-            var otherwise =
+        if (admission.isEnabled()) {
+            var defaultAccess =
                     authenticators.isEmpty()
                             ? Access.ANYONE
                             : settings.get(AccessOptions.DEFAULT).access();
-            services.replaceAll(routes -> routes.allowing(otherwise));
+            services.replaceAll(routes -> routes.allowing(defaultAccess));
         }
         services.replaceAll(Routes::inChosenEncoding);
-        var mount = managementExtensions.mount(new View(), live.isEmpty() && !connections.shares());
+        var mount =
+                managementExtensions.mount(new View(), live.isEmpty() && !connections.isShared());
         var setup =
                 new ServerSetup(
                         settings, connections, live, services, mount, filters, admission, ticker);
@@ -395,9 +397,9 @@ public final class Application implements AutoCloseable {
 
     /** Registers the services, and starts to check that their address can be reached. */
     private void register(RunningParts parts) {
-        parts.announcement().make();
-        var isOverHttp = parts.arrivals().isEmpty() && !connections.shares();
-        if (isOverHttp && Plugins.tellsOthers(settings) && !services.isEmpty()) {
+        parts.announcement().register();
+        var isOverHttp = parts.arrivals().isEmpty() && !connections.isShared();
+        if (isOverHttp && Plugins.hasSharedRegistry(settings) && !services.isEmpty()) {
             AddressCheck.begin(settings, ticker, parts.announcement().address(), () -> ready);
         }
     }
@@ -413,7 +415,8 @@ public final class Application implements AutoCloseable {
             runReplaceable();
             return;
         }
-        var signals = launch.listen(stopDelay().plus(settings.get(HttpOptions.GRACE_TIMEOUT)));
+        var signals =
+                launch.handleSignals(stopDelay().plus(settings.get(HttpOptions.GRACE_TIMEOUT)));
         try {
             start();
         } catch (UncheckedIOException | ServiceException | IllegalArgumentException failure) {
@@ -454,11 +457,11 @@ public final class Application implements AutoCloseable {
      * @throws IllegalStateException when the application was not started
      */
     public String address() {
-        var here = running;
-        if (here == null) {
+        var parts = running;
+        if (parts == null) {
             throw new IllegalStateException("the application was not started");
         }
-        return here.server().address();
+        return parts.server().address();
     }
 
     /** The advertised address of the server, without the root path. */
@@ -483,9 +486,9 @@ public final class Application implements AutoCloseable {
         jobs.retire();
         var grace = settings.get(HttpOptions.GRACE_TIMEOUT);
         var endNanos = ticker.nanos() + stopDelay().plus(grace).toNanos();
-        var here = running;
-        if (here != null) {
-            here.stop(stopDelay(), grace);
+        var parts = running;
+        if (parts != null) {
+            parts.stop(stopDelay(), grace);
         }
         StopStep.run("jobs did not end", () -> jobs.close(endNanos));
         resources.flush();
@@ -541,8 +544,8 @@ public final class Application implements AutoCloseable {
 
         @Override
         public void look(Check check) throws Exception {
-            var here = running;
-            List<Service> announced = here == null ? List.of() : here.announcement().services();
+            var parts = running;
+            List<Service> announced = parts == null ? List.of() : parts.announcement().services();
             check.inspection()
                     .look(new Surroundings(check.limit(), connections.registry(), announced));
         }

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * The connections of an application to other processes: registry, broker and transport, with the
  * event loops and the clients that use them.
  *
- * @param shares whether registry, broker and transport are shared, and so closed elsewhere
+ * @param isShared whether registry, broker and transport are shared, and so closed elsewhere
  */
 record Connections(
         Registry registry,
@@ -35,7 +35,7 @@ record Connections(
         Engine engine,
         Clients clients,
         Broker broker,
-        boolean shares)
+        boolean isShared)
         implements AutoCloseable {
 
     /**
@@ -57,7 +57,7 @@ record Connections(
             var registry = plugins.registry(settings);
             opened.push(registry);
             var callProtocols = plugins.callProtocols(settings, protocols);
-            callProtocols.other().ifPresent(opened::push);
+            callProtocols.customTransport().ifPresent(opened::push);
             var engine = engine(settings);
             opened.push(engine);
             var clients =
@@ -76,7 +76,7 @@ record Connections(
     }
 
     /** Connects to other applications in this process. */
-    static Connections within(
+    static Connections onBackbone(
             Backbone backbone,
             Settings settings,
             Plugins plugins,
@@ -113,8 +113,8 @@ record Connections(
     private static void close(AutoCloseable part, RuntimeException failure) {
         try {
             part.close();
-        } catch (Exception further) {
-            failure.addSuppressed(further);
+        } catch (Exception suppressed) {
+            failure.addSuppressed(suppressed);
         }
     }
 
@@ -123,19 +123,19 @@ record Connections(
         var all = new ArrayList<>(registry.workers());
         all.addAll(broker.workers());
         all.addAll(clients.workers());
-        callProtocols.other().ifPresent(transport -> all.addAll(transport.workers()));
+        callProtocols.customTransport().ifPresent(transport -> all.addAll(transport.workers()));
         return all;
     }
 
     @Override
     public void close() {
         StopStep.run("clients were not closed", clients::close);
-        if (!shares) {
+        if (!isShared) {
             StopStep.run("cannot close the broker", broker::close);
             StopStep.run("cannot close the registry", registry::close);
             StopStep.run(
                     "cannot close the transport",
-                    () -> callProtocols.other().ifPresent(Transport::close));
+                    () -> callProtocols.customTransport().ifPresent(Transport::close));
         }
         StopStep.run("cannot stop the event loops", engine::close);
     }

@@ -22,7 +22,7 @@ record Console(boolean isTerminal, Charset charset) {
         var charset =
                 Charset.forName(
                         System.getProperty("stdout.encoding", "UTF-8"), StandardCharsets.US_ASCII);
-        return new Console(System.getenv("NO_COLOR") == null && leadsToTerminal(), charset);
+        return new Console(System.getenv("NO_COLOR") == null && isStdoutTerminal(), charset);
     }
 
     /** Whether the charset has box-drawing characters. */
@@ -30,7 +30,7 @@ record Console(boolean isTerminal, Charset charset) {
         return charset.equals(StandardCharsets.UTF_8);
     }
 
-    private static boolean leadsToTerminal() {
+    private static boolean isStdoutTerminal() {
         try {
             var target = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");

@@ -12,7 +12,7 @@ import io.doudou.http.server.ServerParts;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.socket.Watchdog;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.time.Ticker;
 
@@ -28,40 +28,40 @@ import java.util.OptionalLong;
  * service moves to another process.
  */
 record InProcessClient(
-        ServerParts parts, String service, int answerBytesMax, Watchdog watchdog, Ticker ticker)
+        ServerParts parts, String service, int responseBytesMax, Watchdog watchdog, Ticker ticker)
         implements Client {
 
     @Override
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
         var headers = request.headers().copy();
-        var ends = request.content() instanceof ItemBody ? lasting(limit) : limit;
-        if (ends == limit) {
+        var effectiveLimit = request.content() instanceof ItemBody ? streamingLimit(limit) : limit;
+        if (effectiveLimit == limit) {
             headers.set(
                     ScopeHeaders.TIMEOUT, ScopeHeaders.timeout(limit.leftNanos(ticker.nanos())));
         }
         var body = body(request.content(), headers);
-        var isRead = false;
-        try (var watch = watchdog.watch(ends)) {
+        var isStreamed = false;
+        try (var watch = watchdog.watch(effectiveLimit)) {
             var response = response(request, headers, body);
-            if (watch.hasInterrupted() || ends.leftNanos(ticker.nanos()) <= 0) {
+            if (watch.hasInterrupted() || effectiveLimit.leftNanos(ticker.nanos()) <= 0) {
                 close(response.body());
-                throw ends.passed(request.name() + " of " + label());
+                throw effectiveLimit.timeoutError(request.name() + " of " + label());
             }
-            var answer = answer(response, shape, body);
-            isRead = answer.content() instanceof NodeResponse.Flow;
-            return answer;
+            var result = nodeResponse(response, shape, body);
+            isStreamed = result.content() instanceof NodeResponse.Flow;
+            return result;
         } finally {
-            if (!isRead) {
+            if (!isStreamed) {
                 close(body);
             }
         }
     }
 
     /** Streaming requests have no time limit unless the caller has a deadline. */
-    private TimeLimit lasting(TimeLimit limit) {
+    private TimeLimit streamingLimit(TimeLimit limit) {
         return limit.ofCaller()
                 ? limit
-                : new TimeLimit(ticker.nanos() + Long.MAX_VALUE / 2, false, limit.said());
+                : new TimeLimit(ticker.nanos() + Long.MAX_VALUE / 2, false, limit.description());
     }
 
     private String label() {
@@ -72,15 +72,15 @@ record InProcessClient(
         return switch (content) {
             case Outgoing.Nothing nothing -> Response.NO_BODY;
             case Outgoing.Whole whole -> {
-                headers.set(FieldNames.CONTENT_TYPE, whole.type());
+                headers.set(HeaderNames.CONTENT_TYPE, whole.type());
                 yield new Body.Bytes(whole.bytes());
             }
             case ItemBody items -> {
-                headers.set(FieldNames.CONTENT_TYPE, items.type());
+                headers.set(HeaderNames.CONTENT_TYPE, items.type());
                 yield new Body.Stream(OptionalLong.empty(), items.open());
             }
             case Multipart upload -> {
-                headers.set(FieldNames.CONTENT_TYPE, upload.type());
+                headers.set(HeaderNames.CONTENT_TYPE, upload.type());
                 yield new Body.Stream(OptionalLong.of(upload.size()), upload.open());
             }
         };
@@ -91,14 +91,15 @@ record InProcessClient(
         try {
             return parts.dispatcher().dispatch(request.method(), target, headers, body);
         } catch (Exception failure) {
-            var id = headers.first(FieldNames.REQUEST_ID).orElse("");
+            var id = headers.first(HeaderNames.REQUEST_ID).orElse("");
             var path = parts.dispatcher().root() + request.path();
             return parts.faults().response(failure, path, id);
         }
     }
 
-    private NodeResponse answer(Response response, NodeResponse.Shape shape, Body sent) {
-        var content = content(response, shape, sent);
+    private NodeResponse nodeResponse(
+            Response response, NodeResponse.Shape shape, Body requestBody) {
+        var content = content(response, shape, requestBody);
         return new NodeResponse(label(), response.status(), headers(response), content);
     }
 
@@ -108,31 +109,32 @@ record InProcessClient(
             return FieldList.of(response.headers());
         }
         var headers = FieldList.of(response.headers()).copy();
-        headers.set(FieldNames.CONTENT_LENGTH, Long.toString(stream.size().getAsLong()));
+        headers.set(HeaderNames.CONTENT_LENGTH, Long.toString(stream.size().getAsLong()));
         return headers;
     }
 
-    private NodeResponse.Content content(Response response, NodeResponse.Shape shape, Body sent) {
+    private NodeResponse.Content content(
+            Response response, NodeResponse.Shape shape, Body requestBody) {
         return switch (response.body()) {
             case Body.None none -> new NodeResponse.Whole(new byte[0]);
             case Body.Bytes bytes -> new NodeResponse.Whole(bytes.content());
             case Body.Stream stream
                     when shape != NodeResponse.Shape.WHOLE && response.status() < 300 ->
-                    new NodeResponse.Flow(new BothWays(stream.content(), sent));
-            case Body.Stream stream -> gathered(stream.content());
+                    new NodeResponse.Flow(new DuplexStream(stream.content(), requestBody));
+            case Body.Stream stream -> readFully(stream.content());
         };
     }
 
-    private NodeResponse.Content gathered(InputStream stream) {
+    private NodeResponse.Content readFully(InputStream stream) {
         try (stream) {
-            var bytes = stream.readNBytes(answerBytesMax + 1);
-            return bytes.length <= answerBytesMax
+            var bytes = stream.readNBytes(responseBytesMax + 1);
+            return bytes.length <= responseBytesMax
                     ? new NodeResponse.Whole(bytes)
                     : new NodeResponse.Cut(
                             new Malformed(
                                     label()
                                             + ": the response is larger than "
-                                            + answerBytesMax
+                                            + responseBytesMax
                                             + " bytes"));
         } catch (IOException broken) {
             return new NodeResponse.Cut(
@@ -141,13 +143,13 @@ record InProcessClient(
     }
 
     /** A response whose handler may still read the request: closing one closes both. */
-    private static final class BothWays extends FilterInputStream {
+    private static final class DuplexStream extends FilterInputStream {
 
-        private final Body sent;
+        private final Body requestBody;
 
-        BothWays(InputStream answer, Body sent) {
-            super(answer);
-            this.sent = sent;
+        DuplexStream(InputStream responseBody, Body requestBody) {
+            super(responseBody);
+            this.requestBody = requestBody;
         }
 
         @Override
@@ -155,7 +157,7 @@ record InProcessClient(
             try {
                 super.close();
             } finally {
-                InProcessClient.close(sent);
+                InProcessClient.close(requestBody);
             }
         }
     }

@@ -6,8 +6,8 @@ import io.doudou.http.broker.HttpBroker;
 import io.doudou.http.client.CallProtocols;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.loop.HandlerThreads;
+import io.doudou.http.protocol.EnabledProtocols;
 import io.doudou.http.protocol.ServedRoutes;
-import io.doudou.http.protocol.SpokenProtocols;
 import io.doudou.protocol.Protocol;
 import io.doudou.transport.Transport;
 
@@ -37,12 +37,12 @@ final class IncomingCalls {
 
     /** Accepts calls and messages on the port of the dispatcher. */
     void open(Dispatcher dispatcher, HandlerThreads threads, Broker broker) {
-        var spoken = new SpokenProtocols(threads::pace);
-        protocols.spoken().forEach(name -> spoken.add(name, server(name)));
-        dispatcher.speak(
+        var enabled = new EnabledProtocols(threads::pace);
+        protocols.enabled().forEach(name -> enabled.add(name, server(name)));
+        dispatcher.setProtocols(
                 broker instanceof HttpBroker http
-                        ? new Deliveries(http, spoken, threads.pace("deliveries"))
-                        : spoken);
+                        ? new Deliveries(http, enabled, threads.pace("deliveries"))
+                        : enabled);
     }
 
     /** Whether callers in this protocol send the paths of routes, and so need the root path. */
@@ -55,14 +55,14 @@ final class IncomingCalls {
     }
 
     /** Starts to accept calls over the transport; empty when there is only HTTP. */
-    Optional<Carried> carried(CallProtocols callProtocols) {
-        var transport = callProtocols.other();
+    Optional<TransportListener> listenOnTransport(CallProtocols callProtocols) {
+        var transport = callProtocols.customTransport();
         if (transport.isPresent()) {
             for (var name : protocols.names()) {
-                var answerer = server(name).over(callProtocols.name());
-                if (answerer.isPresent()) {
+                var handler = server(name).over(callProtocols.name());
+                if (handler.isPresent()) {
                     return Optional.of(
-                            new Carried(name, transport.get().listen("", answerer.get())));
+                            new TransportListener(name, transport.get().listen("", handler.get())));
                 }
             }
         }
@@ -70,5 +70,5 @@ final class IncomingCalls {
     }
 
     /** The calls that arrive over a transport, and their protocol. */
-    record Carried(String protocol, Transport.Arrivals arrivals) {}
+    record TransportListener(String protocol, Transport.Arrivals arrivals) {}
 }

@@ -40,23 +40,23 @@ record Launch(Settings settings, @Nullable Logging logging) {
     private static final String HELP = "--help";
 
     /** The idle timeout of nginx and of the load balancers of AWS. */
-    private static final Duration USUAL_IDLE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration BALANCER_IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     /** Reads the settings and starts logging; ends the process when a setting is wrong. */
     static Launch of(String[] arguments, Plugins plugins) {
         if (List.of(arguments).contains(HELP)) {
-            throw helped(new HelpText(plugins.own(), plugins.others()));
+            throw exitWithHelp(new HelpText(plugins.programOptions(), plugins.frameworkOptions()));
         }
-        var known = plugins.options();
+        var options = plugins.options();
         var settings = Settings.read(arguments, System.getenv(), Path.of(""));
-        var mistakes = new ArrayList<>(settings.mistakes(known));
-        if (!mistakes.isEmpty()) {
+        var errors = new ArrayList<>(settings.mistakes(options));
+        if (!errors.isEmpty()) {
             // An unknown option name often explains another mistake.
-            mistakes.addAll(settings.warnings(known));
-            throw end(mistakes);
+            errors.addAll(settings.warnings(options));
+            throw exitWithErrors(errors);
         }
         var launch = new Launch(settings, logging(settings));
-        var warnings = new ArrayList<>(settings.warnings(known));
+        var warnings = new ArrayList<>(settings.warnings(options));
         warnings.addAll(plugins.warnings(settings));
         warnings.addAll(idleTimeoutWarnings(settings));
         warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
@@ -69,7 +69,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
 
     /** Warns about the idle timeout of 60s that many go-doudou projects have in {@code .env}. */
     private static List<String> idleTimeoutWarnings(Settings settings) {
-        return settings.get(HttpOptions.IDLE_TIMEOUT).equals(USUAL_IDLE_TIMEOUT)
+        return settings.get(HttpOptions.IDLE_TIMEOUT).equals(BALANCER_IDLE_TIMEOUT)
                 ? List.of(
                         HttpOptions.IDLE_TIMEOUT.key()
                                 + " is 60s, which is how long nginx and AWS' balancers keep idle"
@@ -87,7 +87,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
         try {
             return Logging.start(settings);
         } catch (IllegalArgumentException noFile) {
-            throw end(List.of(String.valueOf(noFile.getMessage())));
+            throw exitWithErrors(List.of(String.valueOf(noFile.getMessage())));
         }
     }
 
@@ -148,12 +148,12 @@ record Launch(Settings settings, @Nullable Logging logging) {
     }
 
     /** Handles signals from now on, and ensures that the process ends even if it hangs. */
-    Signals listen(Duration grace) {
+    Signals handleSignals(Duration grace) {
         var guard =
                 new ExitGuard(
                         grace, Thread.currentThread(), this::report, this::ended, Ticker.system());
         var signals = Signals.listen(guard);
-        UncaughtExceptions.handle(signals);
+        UncaughtExceptions.install(signals);
         return signals;
     }
 
@@ -174,7 +174,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
         if (logging != null) {
             logging.close();
         }
-        return end(List.of(String.valueOf(failure.getMessage())));
+        return exitWithErrors(List.of(String.valueOf(failure.getMessage())));
     }
 
     /** Ends the process after the calling thread, even if other threads still run. */
@@ -193,20 +193,20 @@ record Launch(Settings settings, @Nullable Logging logging) {
         }
     }
 
-    private static RuntimeException helped(HelpText text) {
+    private static RuntimeException exitWithHelp(HelpText text) {
         return exit(0, () -> System.out.print(text), "it was asked for help");
     }
 
-    private static RuntimeException end(List<String> sentences) {
-        return exit(1, () -> sentences.forEach(System.err::println), String.join("; ", sentences));
+    private static RuntimeException exitWithErrors(List<String> messages) {
+        return exit(1, () -> messages.forEach(System.err::println), String.join("; ", messages));
     }
 
     /** Ends the process, except in live development, where newer code may take over in it. */
-    private static RuntimeException exit(int status, Runnable say, String reason) {
+    private static RuntimeException exit(int status, Runnable print, String reason) {
         if (LivePort.current().isPresent()) {
             return new IllegalStateException(reason);
         }
-        say.run();
+        print.run();
         System.exit(status);
         return new IllegalStateException("the process has ended");
     }

@@ -141,20 +141,20 @@ public final class LivePort implements AutoCloseable {
      * @param running counts the requests of the application, as one of its filters
      * @throws IOException when the port cannot be opened
      */
-    synchronized Listening answer(
+    synchronized Listening attach(
             Settings settings, Ticker ticker, ServerParts parts, InFlight running)
             throws IOException {
-        var place = settings.get(HttpOptions.HOST) + ":" + settings.get(HttpOptions.PORT);
-        var openPort = openPorts.get(place);
+        var hostAndPort = settings.get(HttpOptions.HOST) + ":" + settings.get(HttpOptions.PORT);
+        var openPort = openPorts.get(hostAndPort);
         if (openPort == null) {
             var server = new HttpServer(engine, settings, ticker, parts);
             server.start(ServerAddress.portMax(settings));
             openPort = new OpenPort(server, parts);
-            openPorts.put(place, openPort);
+            openPorts.put(hostAndPort, openPort);
         } else {
-            openPort.take(parts);
+            openPort.switchTo(parts);
         }
-        return new Turn(openPort.server, running);
+        return new Attachment(openPort.server, running);
     }
 
     /** An open port and the application behind it. */
@@ -173,16 +173,16 @@ public final class LivePort implements AutoCloseable {
             if (next.isDone()) {
                 next = new CompletableFuture<>();
             }
-            server.answerWith(parts.with(parts.dispatcher().holding(next)));
+            server.replaceParts(parts.with(parts.dispatcher().holding(next)));
         }
 
-        void take(ServerParts newer) {
+        void switchTo(ServerParts newer) {
             parts = newer;
             release();
         }
 
         void release() {
-            server.answerWith(parts);
+            server.replaceParts(parts);
             next.complete(parts.dispatcher());
         }
 
@@ -193,7 +193,7 @@ public final class LivePort implements AutoCloseable {
     }
 
     /** The use of an open port by one application; the port stays open after it. */
-    private record Turn(HttpServer server, InFlight running) implements Listening {
+    private record Attachment(HttpServer server, InFlight running) implements Listening {
 
         @Override
         public String address() {

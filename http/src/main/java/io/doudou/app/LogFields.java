@@ -36,7 +36,7 @@ final class LogFields {
     /** Keeps numbers and booleans; converts all other values to strings. */
     private static Object value(@Nullable Object value) {
         return switch (value) {
-            case Boolean truth -> truth;
+            case Boolean flag -> flag;
             case Integer number -> number;
             case Long number -> number;
             case Double number when Double.isFinite(number) -> number;
@@ -45,7 +45,7 @@ final class LogFields {
     }
 
     /** Appends the fields to the message: {@code sold order=7}. */
-    static String behind(String message, Map<String, Object> fields) {
+    static String appendTo(String message, Map<String, Object> fields) {
         if (fields.isEmpty()) {
             return message;
         }

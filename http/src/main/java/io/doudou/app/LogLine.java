@@ -37,7 +37,7 @@ record LogLine(
         Map<String, Object> fields) {
 
     /** Members of JSON lines that a field of the program cannot replace. */
-    private static final Set<String> MEMBERS =
+    private static final Set<String> RESERVED_NAMES =
             Set.of(
                     "time",
                     "level",
@@ -67,7 +67,7 @@ record LogLine(
 
     /** The message for outputs that have no fields. */
     String messageWithFields() {
-        return LogFields.behind(message, fields);
+        return LogFields.appendTo(message, fields);
     }
 
     /** {@code 2026-11-22 09:30:00.123}, without the JDK's formatter, which is slow to start. */
@@ -88,7 +88,7 @@ record LogLine(
     String json() {
         var line = new StringBuilder(200).append('{');
         member(line, "time", time.toString());
-        member(line, "level", LoggerLevels.word(level));
+        member(line, "level", LoggerLevels.levelName(level));
         member(line, "logger", logger);
         call.fields().forEach((name, value) -> member(line, name, value));
         access.ifPresentOrElse(
@@ -111,12 +111,12 @@ record LogLine(
     }
 
     private static void field(StringBuilder line, String name, Object value) {
-        var own = MEMBERS.contains(name) ? name + "_" : name;
+        var jsonName = RESERVED_NAMES.contains(name) ? name + "_" : name;
         if (value instanceof String text) {
-            member(line, own, text);
+            member(line, jsonName, text);
         } else {
             line.append(",\"");
-            escape(line, own);
+            escape(line, jsonName);
             line.append("\":").append(value);
         }
     }
@@ -135,7 +135,7 @@ record LogLine(
     }
 
     private String levelPadded() {
-        return (LoggerLevels.word(level).toUpperCase(java.util.Locale.ROOT) + "     ")
+        return (LoggerLevels.levelName(level).toUpperCase(java.util.Locale.ROOT) + "     ")
                 .substring(0, 5);
     }
 
@@ -147,7 +147,7 @@ record LogLine(
      * The message with {@code parameters[0]} in the place of {@code {0}}. Unlike {@link
      * java.text.MessageFormat}, it writes port 6060 as 6060 and leaves apostrophes alone.
      */
-    static String filled(String message, Object @Nullable [] parameters) {
+    static String interpolate(String message, Object @Nullable [] parameters) {
         if (parameters == null || parameters.length == 0) {
             return message;
         }

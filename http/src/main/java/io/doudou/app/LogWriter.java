@@ -45,7 +45,7 @@ final class LogWriter extends Handler {
     /** A line counts once per this many characters, so long lines cannot fill the heap. */
     private static final int LINE_LENGTH = 512;
 
-    static final String LEFT_OUT =
+    static final String DROPPED_MESSAGE =
             "log lines dropped, because they came too fast or could not be written: ";
 
     private static final int BATCH_MAX = 256;
@@ -55,7 +55,7 @@ final class LogWriter extends Handler {
      * How long lines are batched before they are written. Waking the writer for each line would
      * cost several times as much as enqueueing it.
      */
-    private static final Duration PAUSE = Duration.ofMillis(2);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(2);
 
     /** How long {@link #flush} waits for a stalled output. */
     private static final Duration FLUSH_MAX = Duration.ofSeconds(1);
@@ -70,8 +70,8 @@ final class LogWriter extends Handler {
     private final Queue<Entry> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicBoolean asleep = new AtomicBoolean();
-    private final AtomicLong leftOut = new AtomicLong();
-    private volatile boolean standsStill;
+    private final AtomicLong dropped = new AtomicLong();
+    private volatile boolean isStalled;
 
     // Writer thread only. A failed write may have left half a line in the output.
     private boolean isLineTorn;
@@ -98,7 +98,7 @@ final class LogWriter extends Handler {
             }
         } catch (Throwable failure) {
             // A user's filter threw, or memory ran out: only this line is lost.
-            leftOut.incrementAndGet();
+            dropped.incrementAndGet();
         }
     }
 
@@ -110,13 +110,13 @@ final class LogWriter extends Handler {
     /** Waits until all queued lines are written, or briefly if the output is stalled. */
     @Override
     public void flush() {
-        if (standsStill) {
+        if (isStalled) {
             return;
         }
-        var mark = new Mark(new CountDownLatch(1));
+        var mark = new FlushMarker(new CountDownLatch(1));
         add(mark);
         try {
-            standsStill = !mark.reached().await(FLUSH_MAX.toNanos(), TimeUnit.NANOSECONDS);
+            isStalled = !mark.reached().await(FLUSH_MAX.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -134,7 +134,7 @@ final class LogWriter extends Handler {
                 event.getInstant(),
                 event.getLevel(),
                 String.valueOf(event.getLoggerName()),
-                LogLine.filled(String.valueOf(event.getMessage()), event.getParameters()),
+                LogLine.interpolate(String.valueOf(event.getMessage()), event.getParameters()),
                 LogText.trace(event.getThrown()),
                 Optional.ofNullable(event.getThrown()),
                 LogCall.of(CallScope.current()),
@@ -150,12 +150,12 @@ final class LogWriter extends Handler {
 
     private void offer(Line line) {
         var isWarning = line.line().level().intValue() >= Level.WARNING.intValue();
-        var room = LINES_WAITING_MAX + (isWarning ? WARNINGS_WAITING_MAX : 0);
-        if (waiting.getAndAdd(line.weight()) < room) {
+        var capacity = LINES_WAITING_MAX + (isWarning ? WARNINGS_WAITING_MAX : 0);
+        if (waiting.getAndAdd(line.weight()) < capacity) {
             add(line);
         } else {
             waiting.addAndGet(-line.weight());
-            leftOut.incrementAndGet();
+            dropped.incrementAndGet();
         }
     }
 
@@ -173,15 +173,15 @@ final class LogWriter extends Handler {
             try {
                 take(batch);
                 if (batch.isEmpty()) {
-                    sleepUntilAsked();
+                    sleepUntilWoken();
                 } else {
                     write(batch);
-                    ticker.sleep(queue.isEmpty() ? PAUSE : Duration.ZERO);
+                    ticker.sleep(queue.isEmpty() ? BATCH_DELAY : Duration.ZERO);
                 }
             } catch (InterruptedException ignored) {
                 // Ignored: this thread ends only with the process.
             } catch (Throwable failure) {
-                leftOut.addAndGet(batch.size());
+                dropped.addAndGet(batch.size());
             }
             batch.clear();
         }
@@ -198,7 +198,7 @@ final class LogWriter extends Handler {
     }
 
     /** Sets the sleeping flag before a last look at the queue, so no wake-up is lost. */
-    private void sleepUntilAsked() {
+    private void sleepUntilWoken() {
         asleep.set(true);
         if (queue.isEmpty()) {
             LockSupport.park(this);
@@ -216,7 +216,7 @@ final class LogWriter extends Handler {
                     lines++;
                 }
                 case Text plain -> text.append(plain.text());
-                case Mark mark -> {
+                case FlushMarker mark -> {
                     write(text, lines);
                     lines = 0;
                     mark.reached().countDown();
@@ -238,17 +238,17 @@ final class LogWriter extends Handler {
             return format.apply(line);
         } catch (RuntimeException failure) {
             // For example, a timestamp out of range.
-            return format.apply(own("a line cannot be written: " + LogText.of(failure)));
+            return format.apply(warningLine("a line cannot be written: " + LogText.of(failure)));
         }
     }
 
     private void write(StringBuilder text, int lines) {
-        var missing = leftOut.getAndSet(0);
+        var missing = dropped.getAndSet(0);
         if (missing > 0) {
-            text.append(format.apply(own(LEFT_OUT + missing)));
+            text.append(format.apply(warningLine(DROPPED_MESSAGE + missing)));
         }
         if (text.isEmpty()) {
-            standsStill = false;
+            isStalled = false;
             return;
         }
         if (isLineTorn) {
@@ -260,14 +260,14 @@ final class LogWriter extends Handler {
             target.write(bytes);
             target.flush();
             isLineTorn = false;
-        } catch (Throwable gone) {
+        } catch (Throwable failure) {
             isLineTorn = true;
-            leftOut.addAndGet(missing + lines);
+            dropped.addAndGet(missing + lines);
         }
-        standsStill = false;
+        isStalled = false;
     }
 
-    private LogLine own(String message) {
+    private LogLine warningLine(String message) {
         return new LogLine(
                 ticker.now(),
                 Level.WARNING,
@@ -298,5 +298,5 @@ final class LogWriter extends Handler {
 
     private record Text(String text) implements Entry {}
 
-    private record Mark(CountDownLatch reached) implements Entry {}
+    private record FlushMarker(CountDownLatch reached) implements Entry {}
 }

@@ -46,7 +46,7 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
 
     @Override
     public List<String> words() {
-        return Arrays.stream(LogLevel.values()).map(LoggerLevels::word).toList();
+        return Arrays.stream(LogLevel.values()).map(LoggerLevels::levelName).toList();
     }
 
     @Override
@@ -57,7 +57,7 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
                 name -> {
                     var logger = LogManager.getLogManager().getLogger(name);
                     if (logger != null && logger.getLevel() != null) {
-                        levels.put(name, word(logger.getLevel()));
+                        levels.put(name, levelName(logger.getLevel()));
                     }
                 });
         return levels;
@@ -86,11 +86,11 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
         library.ifPresent(other -> other.level(name, level));
     }
 
-    private LogLevel parse(String word) {
+    private LogLevel parse(String levelName) {
         try {
-            return LogLevel.valueOf(word.strip().toUpperCase(Locale.ROOT));
+            return LogLevel.valueOf(levelName.strip().toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
-            var message = "there is no log level \"" + word + "\", only " + words();
+            var message = "there is no log level \"" + levelName + "\", only " + words();
             throw new IllegalArgumentException(message, unknown);
         }
     }
@@ -106,12 +106,12 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
         };
     }
 
-    private static String word(LogLevel level) {
+    private static String levelName(LogLevel level) {
         return level.name().toLowerCase(Locale.ROOT);
     }
 
     /** The name of this level in log lines. */
-    static String word(Level level) {
+    static String levelName(Level level) {
         var value = level.intValue();
         if (value >= Level.SEVERE.intValue()) {
             return "error";

@@ -33,7 +33,7 @@ record Logging(
         implements AutoCloseable {
 
     /** The system property for the JDK's own logging configuration, which takes precedence. */
-    private static final String CONFIGURED = "java.util.logging.config.file";
+    private static final String CONFIG_FILE_PROPERTY = "java.util.logging.config.file";
 
     private static final String FILE = "app.log";
 
@@ -54,7 +54,7 @@ record Logging(
     static Logging start(Settings settings) {
         var console = Console.ofProcess();
         var format = settings.get(ApplicationOptions.LOG_FORMAT);
-        if (System.getProperty(CONFIGURED) != null) {
+        if (System.getProperty(CONFIG_FILE_PROPERTY) != null) {
             return new Logging(
                     writers(settings, format, console), format, console, Optional.empty());
         }
@@ -124,14 +124,14 @@ record Logging(
             Files.createDirectories(folder);
             // Not Files.newOutputStream, which an interrupt of the writing thread would close.
             return new FileOutputStream(folder.resolve(FILE).toFile(), true);
-        } catch (IOException closed) {
+        } catch (IOException failure) {
             throw new IllegalArgumentException(
                     ApplicationOptions.LOG_PATH.key()
                             + " is \""
                             + folder
                             + "\", but no file can be written there: "
-                            + closed,
-                    closed);
+                            + failure,
+                    failure);
         }
     }
 

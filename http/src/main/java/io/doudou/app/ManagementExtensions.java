@@ -35,9 +35,10 @@ record ManagementExtensions(List<Surface> all) {
         var around = new ArrayList<Function<Route, Filter>>();
         for (var surface : all) {
             var mount = surface.mount(application);
-            var port = mount.port().filter(own -> mayOpenPorts);
-            port.ifPresent(own -> ports.put(own.option(), mount.routes()));
-            routes.addAll(port.map(own -> List.copyOf(own.shared())).orElseGet(mount::routes));
+            var port = mount.port().filter(ownPort -> mayOpenPorts);
+            port.ifPresent(ownPort -> ports.put(ownPort.option(), mount.routes()));
+            routes.addAll(
+                    port.map(ownPort -> List.copyOf(ownPort.shared())).orElseGet(mount::routes));
             around.add(mount.around());
         }
         return new Mounted(routes, around, ports);

@@ -18,7 +18,7 @@ import java.util.ServiceLoader;
 record PluginSearch(List<Plugin> found, boolean isIncomplete) {
 
     /** The classes that the service files of Doudou's own modules name. */
-    static final List<String> OWN =
+    static final List<String> BUILT_IN =
             List.of(
                     "io.doudou.bson.BsonPlugin",
                     "io.doudou.bson.BsonRpcPlugin",
@@ -57,21 +57,21 @@ record PluginSearch(List<Plugin> found, boolean isIncomplete) {
     /**
      * Looks for plugins.
      *
-     * @param own plugin class names to try if the service files omit them
+     * @param builtIn plugin class names to try if the service files omit them
      */
-    static PluginSearch in(ClassLoader loader, List<String> own) {
+    static PluginSearch in(ClassLoader loader, List<String> builtIn) {
         var found = new ArrayList<Plugin>();
         ServiceLoader.load(Plugin.class, loader).forEach(found::add);
-        var named = found.size();
+        var listedCount = found.size();
         // No fallback on the module path: each module declares its plugins in its own module-info.
         if (!Plugin.class.getModule().isNamed()) {
-            for (var name : own) {
+            for (var name : builtIn) {
                 if (found.stream().noneMatch(one -> one.getClass().getName().equals(name))) {
                     add(name, loader, found);
                 }
             }
         }
-        return new PluginSearch(found, found.size() > named);
+        return new PluginSearch(found, found.size() > listedCount);
     }
 
     private static void add(String name, ClassLoader loader, List<Plugin> found) {

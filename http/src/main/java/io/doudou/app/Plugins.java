@@ -40,14 +40,14 @@ import java.util.stream.Stream;
  * @param search registries, brokers, transports and codecs
  * @param tracing the recorder of spans, if there is one
  * @param extensions other additions to applications
- * @param own options of the program itself
+ * @param programOptions options of the program itself
  */
 record Plugins(
         ManagementExtensions managementExtensions,
         PluginSearch search,
         Optional<Tracing> tracing,
         List<Extension> extensions,
-        List<Option<?>> own) {
+        List<Option<?>> programOptions) {
 
     /** The name of the built-in in-memory implementation. */
     static final String MEMORY = "memory";
@@ -65,8 +65,8 @@ record Plugins(
      *
      * @throws IllegalArgumentException when an option of the program has the name of another one
      */
-    static Plugins find(Option<?>... own) {
-        var search = PluginSearch.in(loader(), PluginSearch.OWN);
+    static Plugins find(Option<?>... programOptions) {
+        var search = PluginSearch.in(loader(), PluginSearch.BUILT_IN);
         var extensions =
                 ServiceLoader.load(Extension.class, Extension.class.getClassLoader()).stream()
                         .map(ServiceLoader.Provider::get)
@@ -77,8 +77,8 @@ record Plugins(
                         search,
                         Tracings.find(),
                         extensions,
-                        List.of(own));
-        plugins.own().forEach(plugins::checkNew);
+                        List.of(programOptions));
+        plugins.programOptions().forEach(plugins::checkNoClash);
         return plugins;
     }
 
@@ -87,25 +87,25 @@ record Plugins(
         return context == null ? ClassLoader.getSystemClassLoader() : context;
     }
 
-    private void checkNew(Option<?> mine) {
+    private void checkNoClash(Option<?> option) {
         for (var other : options()) {
-            if (other != mine && other.flagName().equals(mine.flagName())) {
+            if (other != option && other.flagName().equals(option.flagName())) {
                 throw new IllegalArgumentException(
                         "the program's option %s clashes with the existing option %s"
-                                .formatted(mine.key(), other.key()));
+                                .formatted(option.key(), other.key()));
             }
         }
     }
 
     /** Every option that the application and its plugins read. */
     List<Option<?>> options() {
-        var all = new ArrayList<>(own);
-        all.addAll(others());
+        var all = new ArrayList<>(programOptions);
+        all.addAll(frameworkOptions());
         return all;
     }
 
     /** The options that the program itself does not declare, each once. */
-    List<Option<?>> others() {
+    List<Option<?>> frameworkOptions() {
         // Plugins of one system share its options.
         var all = new LinkedHashSet<Option<?>>();
         all.add(Settings.ENVIRONMENT);
@@ -155,14 +155,14 @@ record Plugins(
     }
 
     /** Whether the registry announces this program to other processes. */
-    static boolean tellsOthers(Settings settings) {
+    static boolean hasSharedRegistry(Settings settings) {
         return !registryName(settings).equals(MEMORY);
     }
 
     private static String registryName(Settings settings) {
-        var chosen = settings.get(ApplicationOptions.REGISTRY);
-        if (!chosen.isEmpty()) {
-            return chosen;
+        var configured = settings.get(ApplicationOptions.REGISTRY);
+        if (!configured.isEmpty()) {
+            return configured;
         }
         return isMicro(settings) ? GOSSIP : MEMORY;
     }
@@ -244,13 +244,13 @@ record Plugins(
     /**
      * One part of the application, which a setting names.
      *
-     * @param what the kind of part, for messages
+     * @param kind the kind of part, for messages
      * @param keys of the settings that name it
      * @param builtIn the built-in implementations
      * @param hint appended to error messages
      */
     private record Choice<P extends Plugin>(
-            String what, String keys, List<String> builtIn, List<P> plugins, String hint) {
+            String kind, String keys, List<String> builtIn, List<P> plugins, String hint) {
 
         P named(String name) {
             return plugins.stream()
@@ -266,7 +266,7 @@ record Plugins(
                             .collect(Collectors.joining(", "));
             return new IllegalArgumentException(
                     "there is no %s \"%s\" (%s), only %s%s"
-                            .formatted(what, name, keys, known, hint));
+                            .formatted(kind, name, keys, known, hint));
         }
     }
 }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * The protocols that an application has besides HTTP with JSON.
  *
  * @param all by name
- * @param spoken the names of those that the port accepts
+ * @param enabled the names of those that the port accepts
  */
-record Protocols(Map<String, Protocol> all, List<String> spoken) {
+record Protocols(Map<String, Protocol> all, List<String> enabled) {
 
     private static final String ALL = "all";
     private static final String HTTP = "http";
@@ -29,21 +29,21 @@ record Protocols(Map<String, Protocol> all, List<String> spoken) {
     static Protocols of(List<ProtocolPlugin> plugins, Settings settings) {
         var all = new TreeMap<String, Protocol>();
         plugins.forEach(plugin -> all.put(plugin.name(), plugin.open(settings)));
-        var chosen = settings.get(ApplicationOptions.PROTOCOLS).strip();
-        if (chosen.equals(ALL)) {
+        var configured = settings.get(ApplicationOptions.PROTOCOLS).strip();
+        if (configured.equals(ALL)) {
             return new Protocols(all, List.copyOf(all.keySet()));
         }
-        var names = Stream.of(chosen.split(",", -1)).map(String::strip).toList();
+        var names = Stream.of(configured.split(",", -1)).map(String::strip).toList();
         for (var name : names) {
             if (!name.equals(HTTP) && !all.containsKey(name)) {
                 throw unknown(name, all.keySet().stream());
             }
         }
-        var told = settings.get(ApplicationOptions.TRANSPORT);
+        var transport = settings.get(ApplicationOptions.TRANSPORT);
         return new Protocols(
                 all,
                 all.keySet().stream()
-                        .filter(name -> names.contains(name) || name.equals(told))
+                        .filter(name -> names.contains(name) || name.equals(transport))
                         .toList());
     }
 

@@ -56,7 +56,7 @@ record RunningParts(
                 clients.put(
                         name,
                         new InProcessClient(
-                                parts, name, limits.answerBytesMax(), watchdog, ticker));
+                                parts, name, limits.responseBytesMax(), watchdog, ticker));
             }
         }
         return new RunningParts(
@@ -77,8 +77,8 @@ record RunningParts(
      * @param grace the time limit for subscriptions and requests together
      */
     void stop(Duration delay, Duration grace) {
-        StopStep.run("cannot deregister from the registry", announcement::takeBack);
-        StopStep.run("cannot wait for balancers", () -> serveOn(delay));
+        StopStep.run("cannot deregister from the registry", announcement::deregister);
+        StopStep.run("cannot wait for balancers", () -> keepServing(delay));
         var endNanos = ticker.nanos() + grace.toNanos();
         StopStep.run("subscriptions did not end", () -> endSubscriptions(endNanos));
         StopStep.run("cannot wait for the end of requests", () -> drain(grace, endNanos));
@@ -89,7 +89,7 @@ record RunningParts(
     }
 
     /** Serves during the stop delay. The last responses close their connections cleanly. */
-    private void serveOn(Duration delay) throws InterruptedException {
+    private void keepServing(Duration delay) throws InterruptedException {
         if (delay.isPositive()) {
             var drain =
                     delay.dividedBy(2).compareTo(DRAIN_TIME) < 0 ? delay.dividedBy(2) : DRAIN_TIME;
@@ -105,7 +105,7 @@ record RunningParts(
 
     /** Takes at most half of the time, so a hanging receiver leaves some for requests. */
     private void endSubscriptions(long endNanos) throws InterruptedException {
-        var max = left(endNanos).dividedBy(2);
+        var max = remaining(endNanos).dividedBy(2);
         if (!subscriptions.end(max)) {
             LOG.log(
                     Level.WARNING,
@@ -115,8 +115,8 @@ record RunningParts(
     }
 
     private void drain(Duration grace, long endNanos) throws InterruptedException {
-        var calls = arrivals.isEmpty() || arrivals.get().drain(left(endNanos));
-        if (!server.drain(left(endNanos)) || !calls) {
+        var callsDrained = arrivals.isEmpty() || arrivals.get().drain(remaining(endNanos));
+        if (!server.drain(remaining(endNanos)) || !callsDrained) {
             LOG.log(
                     Level.WARNING,
                     "requests still ran after {0} ms and were ended",
@@ -124,7 +124,7 @@ record RunningParts(
         }
     }
 
-    private Duration left(long endNanos) {
+    private Duration remaining(long endNanos) {
         return Duration.ofNanos(Math.max(0, endNanos - ticker.nanos()));
     }
 }

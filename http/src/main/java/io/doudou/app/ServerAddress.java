@@ -35,7 +35,7 @@ record ServerAddress(String host, int port, int portMax) {
     }
 
     /** Returns the settings with this host and port, unless they are set separately. */
-    static Settings placed(Settings settings) {
+    static Settings applyTo(Settings settings) {
         return of(settings)
                 .map(
                         address ->

@@ -84,13 +84,13 @@ record ServerSetup(
                                 name, dispatcher, announced, codecs, settings, ticker, isReady);
         var incoming = new IncomingCalls(protocols, served);
         incoming.open(dispatcher, parts.threads(), connections.broker());
-        var server = connections.shares() ? new NoPort() : listen(parts, inFlight);
-        var carried = incoming.carried(connections.callProtocols());
-        var address = address(server, incoming, carried).withPages(server);
+        var server = connections.isShared() ? new NoPort() : listen(parts, inFlight);
+        var transportListener = incoming.listenOnTransport(connections.callProtocols());
+        var address = address(server, incoming, transportListener).withManagementPort(server);
         return RunningParts.of(
                 settings,
                 server,
-                carried.map(IncomingCalls.Carried::arrivals),
+                transportListener.map(IncomingCalls.TransportListener::arrivals),
                 new Announcement(settings, connections.registry(), announced, address, random),
                 subscriptions,
                 parts,
@@ -105,7 +105,7 @@ record ServerSetup(
         return new FilterSettings(
                 outer,
                 filters,
-                route -> tracing.filter(by -> !untraced.contains(route)),
+                route -> tracing.filter(recorder -> !untraced.contains(route)),
                 admission,
                 ErrorForms.of(services));
     }
@@ -121,17 +121,17 @@ record ServerSetup(
     private Listening listen(ServerParts parts, InFlight inFlight) {
         try {
             if (live.isPresent()) {
-                return live.get().answer(settings, ticker, parts, inFlight);
+                return live.get().attach(settings, ticker, parts, inFlight);
             }
             var server = new HttpServer(connections.engine(), settings, ticker, parts);
             server.start(ServerAddress.portMax(settings));
             var others = new ArrayList<HttpServer>();
-            for (var own : mount.ports().entrySet()) {
-                others.add(listen(own.getKey(), own.getValue(), parts));
+            for (var entry : mount.ports().entrySet()) {
+                others.add(listen(entry.getKey(), entry.getValue(), parts));
             }
             return others.isEmpty() ? server : new SeveralPorts(server, others);
-        } catch (IOException taken) {
-            throw new UncheckedIOException(String.valueOf(taken.getMessage()), taken);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(String.valueOf(failure.getMessage()), failure);
         }
     }
 
@@ -139,9 +139,10 @@ record ServerSetup(
     private HttpServer listen(Option<Integer> port, List<Route> routes, ServerParts parts)
             throws IOException {
         var around = FilterSettings.of(mount.around(), filters).with(admission);
-        var pages = ServerParts.of(settings, ticker, routes, around).dispatcher();
+        var dispatcher = ServerParts.of(settings, ticker, routes, around).dispatcher();
         var server =
-                new HttpServer(connections.engine(), settings, ticker, parts.with(pages), port);
+                new HttpServer(
+                        connections.engine(), settings, ticker, parts.with(dispatcher), port);
         server.start();
         var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
         LOG.log(Level.INFO, "the pages of " + port.key() + " are at " + at);
@@ -150,11 +151,14 @@ record ServerSetup(
 
     /** The address to register: on the transport if calls arrive there, else that of the server. */
     private AnnouncedAddress address(
-            Listening server, IncomingCalls incoming, Optional<IncomingCalls.Carried> carried) {
+            Listening server,
+            IncomingCalls incoming,
+            Optional<IncomingCalls.TransportListener> transportListener) {
         var transport = connections.callProtocols().name();
-        if (carried.isPresent()) {
-            var calls = carried.get();
-            return AnnouncedAddress.in(calls.protocol(), transport, calls.arrivals().address());
+        if (transportListener.isPresent()) {
+            var calls = transportListener.get();
+            return AnnouncedAddress.overTransport(
+                    calls.protocol(), transport, calls.arrivals().address());
         }
         var base = advertised(server.address());
         var root = incoming.isByPath(transport) ? settings.get(HttpOptions.ROUTE_ROOT_PATH) : "";

@@ -10,11 +10,11 @@ import java.util.List;
  * The port of the services, and the separate ports of management extensions, which stay open while
  * the services drain, and close last.
  */
-record SeveralPorts(Listening services, List<HttpServer> others) implements Listening {
+record SeveralPorts(Listening services, List<HttpServer> managementServers) implements Listening {
 
     /** The port of the management pages, for the registry. */
-    int pagesPort() {
-        return others.getFirst().port();
+    int managementPort() {
+        return managementServers.getFirst().port();
     }
 
     @Override
@@ -40,6 +40,6 @@ record SeveralPorts(Listening services, List<HttpServer> others) implements List
     @Override
     public void close() {
         services.close();
-        others.forEach(HttpServer::close);
+        managementServers.forEach(HttpServer::close);
     }
 }

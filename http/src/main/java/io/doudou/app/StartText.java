@@ -13,11 +13,11 @@ record StartText(Console console) {
 
     /** The text in a frame. */
     String banner(String text) {
-        var wide = line(text.length() + 6);
+        var border = line(text.length() + 6);
         var frame =
                 console.isUnicode()
-                        ? "╭" + wide + "╮\n│   " + strong(text) + "   │\n╰" + wide + "╯\n"
-                        : "+" + wide + "+\n|   " + strong(text) + "   |\n+" + wide + "+\n";
+                        ? "╭" + border + "╮\n│   " + bold(text) + "   │\n╰" + border + "╯\n"
+                        : "+" + border + "+\n|   " + bold(text) + "   |\n+" + border + "+\n";
         return "\n" + frame;
     }
 
@@ -34,7 +34,7 @@ record StartText(Console console) {
         var method = width(rows, 1);
         var pattern = width(rows, 2);
         var out = new StringBuilder("\n");
-        out.append(strong(row(HEADINGS, name, method))).append('\n');
+        out.append(bold(row(HEADINGS, name, method))).append('\n');
         out.append(dim(GAP + line(name) + GAP + line(method) + GAP + line(pattern))).append('\n');
         for (var row : rows.subList(1, rows.size())) {
             out.append(row(row, name, method)).append('\n');
@@ -62,7 +62,7 @@ record StartText(Console console) {
         return (console.isUnicode() ? "─" : "-").repeat(width);
     }
 
-    private String strong(String text) {
+    private String bold(String text) {
         return console.isTerminal() ? "\u001b[1m" + text + "\u001b[0m" : text;
     }
 

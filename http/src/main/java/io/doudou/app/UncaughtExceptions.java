@@ -13,17 +13,17 @@ import java.lang.System.Logger.Level;
  * needs: a program that is restarted is better than an open port without responses.
  *
  * @param signals stops the program when an event loop has ended
- * @param other the program's own handler, which gets all other exceptions
+ * @param delegate the program's own handler, which gets all other exceptions
  */
-record UncaughtExceptions(Signals signals, Thread.@Nullable UncaughtExceptionHandler other)
+record UncaughtExceptions(Signals signals, Thread.@Nullable UncaughtExceptionHandler delegate)
         implements Thread.UncaughtExceptionHandler {
 
     private static final Logger LOG = System.getLogger(UncaughtExceptions.class.getName());
 
     /** Installs this handler for the whole process. */
-    static void handle(Signals signals) {
-        var other = Thread.getDefaultUncaughtExceptionHandler();
-        Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptions(signals, other));
+    static void install(Signals signals) {
+        var delegate = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptions(signals, delegate));
     }
 
     @Override
@@ -31,8 +31,8 @@ record UncaughtExceptions(Signals signals, Thread.@Nullable UncaughtExceptionHan
         if (failure instanceof LoopEnded) {
             log(thread, "has ended, and the program ends with it", failure);
             signals.stop(1);
-        } else if (other != null) {
-            other.uncaughtException(thread, failure);
+        } else if (delegate != null) {
+            delegate.uncaughtException(thread, failure);
         } else {
             log(thread, "has ended", failure);
         }

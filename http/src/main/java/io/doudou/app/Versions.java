@@ -29,35 +29,36 @@ final class Versions {
      *     rules, so that they need different paths
      */
     static List<Route> merged(List<Routes> services) {
-        var versions = new LinkedHashMap<Place, Map<String, Route>>();
+        var versions = new LinkedHashMap<RouteKey, Map<String, Route>>();
         for (var service : services) {
             if (service.version().isPresent()) {
                 var version = service.version().get();
                 for (var route : service.list()) {
-                    versions.computeIfAbsent(Place.of(version, route), _ -> new LinkedHashMap<>())
+                    versions.computeIfAbsent(
+                                    RouteKey.of(version, route), _ -> new LinkedHashMap<>())
                             .put(version.value(), route);
                 }
             }
         }
-        versions.values().removeIf(several -> several.size() < 2);
+        versions.values().removeIf(byVersion -> byVersion.size() < 2);
         var all = new ArrayList<Route>();
         for (var service : services) {
             for (var route : service.list()) {
-                var place = service.version().map(version -> Place.of(version, route));
-                if (place.filter(versions::containsKey).isEmpty()) {
+                var key = service.version().map(version -> RouteKey.of(version, route));
+                if (key.filter(versions::containsKey).isEmpty()) {
                     all.add(route);
                 }
             }
         }
-        versions.forEach((place, several) -> add(place, several, all));
+        versions.forEach((key, byVersion) -> add(key, byVersion, all));
         return all;
     }
 
     /** The method and path that several versions share, and the header that selects one. */
-    private record Place(String header, String method, String path) {
+    private record RouteKey(String header, String method, String path) {
 
-        static Place of(Routes.Version version, Route route) {
-            return new Place(version.header(), route.method(), route.path());
+        static RouteKey of(Routes.Version version, Route route) {
+            return new RouteKey(version.header(), route.method(), route.path());
         }
 
         @Override
@@ -66,36 +67,36 @@ final class Versions {
         }
     }
 
-    private static void add(Place place, Map<String, Route> several, List<Route> all) {
-        var first = several.values().iterator().next();
-        for (var route : several.values()) {
+    private static void add(RouteKey key, Map<String, Route> byVersion, List<Route> all) {
+        var first = byVersion.values().iterator().next();
+        for (var route : byVersion.values()) {
             if (!route.consumes().equals(first.consumes())
                     || !route.produces().equals(first.produces())) {
                 throw new IllegalArgumentException(
                         "two versions of "
-                                + place
+                                + key
                                 + " consume or produce different media types: give one a @Path");
             }
             if (!route.access().equals(first.access())) {
                 throw new IllegalArgumentException(
                         "two versions of "
-                                + place
+                                + key
                                 + " have different access rules: give one a @Path");
             }
             // Procedure names differ between versions.
             route.procedure().ifPresent(_ -> all.add(withoutPath(route)));
         }
-        var chosen =
+        var merged =
                 new Route(
                         first.name(),
                         first.method(),
                         first.path(),
                         first.consumes(),
                         first.produces(),
-                        new Chosen(place.header(), Map.copyOf(several), first));
-        var statuses = several.values().stream().map(Route::invalidStatus).distinct().toList();
-        chosen = statuses.size() == 1 ? chosen.refusing(first.invalidStatus()) : chosen;
-        all.add(first.access().map(chosen::allowing).orElse(chosen));
+                        new VersionSelector(key.header(), Map.copyOf(byVersion), first));
+        var statuses = byVersion.values().stream().map(Route::invalidStatus).distinct().toList();
+        merged = statuses.size() == 1 ? merged.refusing(first.invalidStatus()) : merged;
+        all.add(first.access().map(merged::allowing).orElse(merged));
     }
 
     private static Route withoutPath(Route route) {
@@ -111,23 +112,23 @@ final class Versions {
     }
 
     /** Calls the version that the request names, or else the first one. */
-    private record Chosen(String header, Map<String, Route> versions, Route first)
+    private record VersionSelector(String header, Map<String, Route> versions, Route first)
             implements Handler {
 
         @Override
         public Response handle(Request request) throws Exception {
-            var asked = Optional.ofNullable(FieldList.of(request.headers()).get(header));
-            var route = asked.map(versions::get).orElse(asked.isEmpty() ? first : null);
+            var requested = Optional.ofNullable(FieldList.of(request.headers()).get(header));
+            var route = requested.map(versions::get).orElse(requested.isEmpty() ? first : null);
             if (route == null) {
                 throw new Fault(
                         400,
                         "version.unknown",
-                        header + " must be one of " + String.join(", ", known()) + ".");
+                        header + " must be one of " + String.join(", ", versionNames()) + ".");
             }
             var response = response(route, request);
             // Vary makes caches keep the versions apart.
-            var others = response.headers().first("Vary").map(known -> known + ", ").orElse("");
-            return response.with("Vary", others + header);
+            var varyPrefix = response.headers().first("Vary").map(vary -> vary + ", ").orElse("");
+            return response.with("Vary", varyPrefix + header);
         }
 
         /** Each version has its own status for invalid requests. */
@@ -141,7 +142,7 @@ final class Versions {
             }
         }
 
-        private List<String> known() {
+        private List<String> versionNames() {
             return versions.keySet().stream().sorted().toList();
         }
     }

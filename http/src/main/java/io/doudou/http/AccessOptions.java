@@ -50,14 +50,16 @@ public final class AccessOptions {
 
     /** Whether typed clients may send credentials of callers, and of the program, to a service. */
     public static boolean forwardsTo(String service, Settings settings) {
-        var chosen = settings.get(FORWARD);
-        return switch (chosen) {
+        var configured = settings.get(FORWARD);
+        return switch (configured) {
             // A service with a configured address may belong to a third party.
             case "" -> settings.text(Registry.addressKey(service)).orElse("").isBlank();
             case "*" -> true;
             case "none" -> false;
             default ->
-                    Arrays.stream(chosen.split(",")).map(String::strip).anyMatch(service::equals);
+                    Arrays.stream(configured.split(","))
+                            .map(String::strip)
+                            .anyMatch(service::equals);
         };
     }
 

@@ -17,11 +17,11 @@ import java.util.function.Supplier;
  */
 public final class Arguments {
 
-    private final Supplier<Map<String, byte[]>> reading;
+    private final Supplier<Map<String, byte[]>> parser;
     private @Nullable Map<String, byte[]> members;
 
-    private Arguments(Supplier<Map<String, byte[]>> reading) {
-        this.reading = reading;
+    private Arguments(Supplier<Map<String, byte[]>> parser) {
+        this.parser = parser;
     }
 
     /**
@@ -56,12 +56,12 @@ public final class Arguments {
     }
 
     private Map<String, byte[]> members() {
-        var known = members;
-        if (known == null) {
-            known = reading.get();
-            members = known;
+        var cached = members;
+        if (cached == null) {
+            cached = parser.get();
+            members = cached;
         }
-        return known;
+        return cached;
     }
 
     /** The JSON of one parameter; null when it was left out. */

@@ -45,12 +45,12 @@ public sealed interface Body {
          * @throws Fault 400 when the message is invalid
          */
         public byte[] content() {
-            var known = content;
-            if (known == null) {
-                known = json(Objects.requireNonNull(message));
-                content = known;
+            var cached = content;
+            if (cached == null) {
+                cached = json(Objects.requireNonNull(message));
+                content = cached;
             }
-            return known;
+            return cached;
         }
 
         private static byte[] json(EncodedMessage message) {

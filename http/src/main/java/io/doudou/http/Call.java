@@ -5,7 +5,7 @@ import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.http.form.DeepObjects;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.text.Percent;
 import io.doudou.service.Upload;
 import io.doudou.stream.Source;
@@ -40,13 +40,13 @@ public final class Call {
     private String path;
     private boolean idempotent;
     private boolean multipart;
-    private @Nullable SentValue<?> body;
+    private @Nullable CallArgument<?> body;
     private String bodyType = MediaType.JSON.text();
     private @Nullable ItemBody items;
     private Outgoing.@Nullable Content raw;
     private @Nullable Procedure procedure;
     private Supplier<ServiceShapes> shapes = NO_SHAPES;
-    private final List<Member> arguments = new ArrayList<>(0);
+    private final List<NamedArgument> arguments = new ArrayList<>(0);
     private final StringBuilder query = new StringBuilder(0);
     private final StringBuilder cookies = new StringBuilder(0);
     private final FieldList headers = new FieldList();
@@ -98,7 +98,7 @@ public final class Call {
 
     /** Fills one path variable. */
     public <T> Call path(String name, Scalar<T> scalar, T value) {
-        argue(name, scalar, value);
+        addArgument(name, scalar, value);
         path = path.replace("{" + name + "}", Percent.encode(scalar.format(value)));
         return this;
     }
@@ -106,7 +106,7 @@ public final class Call {
     public <T> Call query(String name, Scalar<T> scalar, @Nullable T value) {
         if (value != null) {
             append(query, name, scalar.format(value));
-            argue(name, scalar, value);
+            addArgument(name, scalar, value);
         }
         return this;
     }
@@ -114,7 +114,7 @@ public final class Call {
     /** Adds a query parameter once for each value. */
     public <T> Call queryAll(String name, Scalar<T> scalar, @Nullable Iterable<T> values) {
         if (values != null) {
-            argue(name, scalar, values);
+            addArgument(name, scalar, values);
             values.forEach(value -> append(query, name, scalar.format(value)));
         }
         return this;
@@ -130,7 +130,7 @@ public final class Call {
     public <T> Call form(String name, Scalar<T> scalar, @Nullable T value) {
         if (value != null) {
             form.add(new Multipart.Text(name, scalar.format(value)));
-            argue(name, scalar, value);
+            addArgument(name, scalar, value);
         }
         return this;
     }
@@ -138,7 +138,7 @@ public final class Call {
     /** Adds a form field once for each value. */
     public <T> Call formAll(String name, Scalar<T> scalar, @Nullable Iterable<T> values) {
         if (values != null) {
-            argue(name, scalar, values);
+            addArgument(name, scalar, values);
             values.forEach(value -> form.add(new Multipart.Text(name, scalar.format(value))));
         }
         return this;
@@ -153,9 +153,9 @@ public final class Call {
     public <T> Call header(String name, Scalar<T> scalar, @Nullable T value) {
         if (value != null) {
             var text = scalar.format(value);
-            FieldText.checkValue(name, text);
+            HeaderSyntax.checkValue(name, text);
             headers.add(name, text);
-            argue(name, scalar, value);
+            addArgument(name, scalar, value);
         }
         return this;
     }
@@ -165,7 +165,7 @@ public final class Call {
         if (value != null) {
             cookies.append(cookies.isEmpty() ? "" : "; ");
             cookies.append(name).append('=').append(Percent.encode(scalar.format(value)));
-            argue(name, scalar, value);
+            addArgument(name, scalar, value);
         }
         return this;
     }
@@ -173,8 +173,8 @@ public final class Call {
     /** Sets the JSON body; null omits it. */
     public <T> Call body(String name, JsonCodec<T> codec, @Nullable T value) {
         if (value != null) {
-            body = new SentValue<>(codec, value);
-            argue(name, out -> codec.write(out, value));
+            body = new CallArgument<>(codec, value);
+            addArgument(name, out -> codec.write(out, value));
         }
         return this;
     }
@@ -276,11 +276,11 @@ public final class Call {
     private Invocation.Value value(Passing passing) {
         return switch (passing) {
             case BODY -> body == null ? NOTHING : body;
-            case NAMED -> () -> JsonWriter.write(Call::named, arguments);
+            case NAMED -> () -> JsonWriter.write(Call::writeNamed, arguments);
         };
     }
 
-    private static void named(JsonWriter out, List<Member> arguments) {
+    private static void writeNamed(JsonWriter out, List<NamedArgument> arguments) {
         out.beginObject();
         for (var argument : arguments) {
             out.name(argument.name());
@@ -289,17 +289,17 @@ public final class Call {
         out.endObject();
     }
 
-    private <T> void argue(String name, Scalar<T> scalar, T value) {
-        argue(name, out -> out.plain(scalar, value));
+    private <T> void addArgument(String name, Scalar<T> scalar, T value) {
+        addArgument(name, out -> out.plain(scalar, value));
     }
 
-    private <T> void argue(String name, Scalar<T> scalar, Iterable<T> values) {
-        argue(name, out -> out.list(values, (to, value) -> to.plain(scalar, value)));
+    private <T> void addArgument(String name, Scalar<T> scalar, Iterable<T> values) {
+        addArgument(name, out -> out.list(values, (to, value) -> to.plain(scalar, value)));
     }
 
-    private void argue(String name, Consumer<JsonWriter> value) {
+    private void addArgument(String name, Consumer<JsonWriter> value) {
         if (procedure != null && procedure.passing() == Passing.NAMED) {
-            arguments.add(new Member(name, value));
+            arguments.add(new NamedArgument(name, value));
         }
     }
 
@@ -337,5 +337,5 @@ public final class Call {
     }
 
     /** A parameter, as one member of the object that a remote procedure call takes. */
-    private record Member(String name, Consumer<JsonWriter> value) {}
+    private record NamedArgument(String name, Consumer<JsonWriter> value) {}
 }

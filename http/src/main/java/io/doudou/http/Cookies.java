@@ -1,7 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.fault.Fault;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.Percent;
 
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ final class Cookies {
     /** All values of a cookie, in order; percent-encoded ones are decoded. */
     static List<String> all(Headers headers, String name) {
         var values = new ArrayList<String>(1);
-        for (var header : headers.all(FieldNames.COOKIE)) {
+        for (var header : headers.all(HeaderNames.COOKIE)) {
             for (var pair : header.split(";")) {
                 var equals = pair.indexOf('=');
                 if (equals > 0 && pair.substring(0, equals).strip().equals(name)) {

@@ -8,17 +8,17 @@ final class EntityTag {
     private EntityTag() {}
 
     /** Whether a {@code GET} names the tag of the reply in {@code If-None-Match}. */
-    static boolean isKnown(Request request, Reply<?> reply) {
+    static boolean isNotModified(Request request, Reply<?> reply) {
         var tag = reply.header("ETag");
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         return tag.isPresent()
                 && isRead
                 && request.headers().all("If-None-Match").stream()
-                        .anyMatch(known -> contains(known, strong(tag.get())));
+                        .anyMatch(ifNoneMatch -> contains(ifNoneMatch, strong(tag.get())));
     }
 
-    private static boolean contains(String known, String tag) {
-        for (var each : known.split(",")) {
+    private static boolean contains(String ifNoneMatch, String tag) {
+        for (var each : ifNoneMatch.split(",")) {
             var one = each.strip();
             if (one.equals("*") || strong(one).equals(tag)) {
                 return true;

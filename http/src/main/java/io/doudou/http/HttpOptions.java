@@ -1,7 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.http.text.AddressRanges;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.option.Option;
 
 import java.time.Duration;
@@ -246,7 +246,7 @@ public final class HttpOptions {
 
     /** Response headers that pages of CORS origins may read. */
     public static final Option<String> CORS_EXPOSED =
-            Option.text("GDD_CORS_EXPOSED", FieldNames.REQUEST_ID);
+            Option.text("GDD_CORS_EXPOSED", HeaderNames.REQUEST_ID);
 
     /** Lets CORS requests send cookies; not allowed with the origin {@code *}. */
     public static final Option<Boolean> CORS_CREDENTIALS =

@@ -12,7 +12,7 @@ import io.doudou.http.form.TextBody;
 import io.doudou.http.form.UploadForm;
 import io.doudou.http.items.ItemLines;
 import io.doudou.http.items.ItemSource;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.ParameterName;
 import io.doudou.http.text.QueryParameters;
 import io.doudou.service.Upload;
@@ -57,7 +57,7 @@ public final class Input {
     private final Problems problems = new Problems();
     private @Nullable QueryParameters query;
     private @Nullable QueryParameters form;
-    private boolean isWithoutLogin;
+    private boolean isAuthorizationMissing;
 
     /** The media type of a form or XML body; empty for JSON. */
     private String textType = "";
@@ -77,7 +77,7 @@ public final class Input {
      * @throws Fault 415 when the request has another one
      */
     public Input taking(String... types) {
-        var sent = request.headers().first(FieldNames.CONTENT_TYPE).orElse("");
+        var sent = request.headers().first(HeaderNames.CONTENT_TYPE).orElse("");
         boolean isText = hasBody() ? !TextBody.isJson(sent) : RawContent.isOneOf(sent, types);
         if (request.protocol() == Request.Protocol.HTTP && isText) {
             RawContent.check(request, types);
@@ -123,7 +123,7 @@ public final class Input {
             return argument(request.arguments(), name);
         }
         var values = request.headers().all(name);
-        isWithoutLogin |= values.isEmpty() && name.equalsIgnoreCase(AUTHORIZATION);
+        isAuthorizationMissing |= values.isEmpty() && name.equalsIgnoreCase(AUTHORIZATION);
         return new Values(name, values, problems);
     }
 
@@ -142,12 +142,12 @@ public final class Input {
      * @throws Fault 400 for a malformed message in another encoding
      */
     public <T extends @Nullable Object> @Nullable T body(String name, JsonCodec<T> codec) {
-        var given = given(name);
-        if (given == null) {
+        var rawBody = rawBody(name);
+        if (rawBody == null) {
             problems.add(name, MISSING);
             return null;
         }
-        return read(given, name, codec);
+        return read(rawBody, name, codec);
     }
 
     /**
@@ -156,8 +156,8 @@ public final class Input {
      * @throws Fault 400 for a malformed message in another encoding
      */
     public <T extends @Nullable Object> @Nullable T optionalBody(String name, JsonCodec<T> codec) {
-        var given = given(name);
-        return given == null ? null : read(given, name, codec);
+        var rawBody = rawBody(name);
+        return rawBody == null ? null : read(rawBody, name, codec);
     }
 
     private <T extends @Nullable Object> @Nullable T read(
@@ -259,7 +259,7 @@ public final class Input {
         return value;
     }
 
-    private Body.@Nullable Bytes given(String name) {
+    private Body.@Nullable Bytes rawBody(String name) {
         if (request.arguments() != null) {
             return request.arguments().body(name);
         }
@@ -284,7 +284,7 @@ public final class Input {
         return !(request.body() instanceof Body.None)
                 && (!(request.body() instanceof Body.Bytes bytes)
                         || !bytes.isEmpty()
-                        || request.headers().first(FieldNames.CONTENT_TYPE).isPresent());
+                        || request.headers().first(HeaderNames.CONTENT_TYPE).isPresent());
     }
 
     /**
@@ -395,7 +395,7 @@ public final class Input {
     private void checkNames(Set<String> sent, String... names) {
         for (var name : sent) {
             if (Arrays.stream(names).noneMatch(known -> isKnown(name, known))) {
-                problems.add(ParameterName.shown(name), "is not known");
+                problems.add(ParameterName.sanitized(name), "is not known");
             }
         }
     }
@@ -419,14 +419,15 @@ public final class Input {
      *     {@code Authorization} header is missing
      */
     public void throwIfInvalid() {
-        if (isWithoutLogin && problems.list().stream().anyMatch(Input::isMissingLogin)) {
+        if (isAuthorizationMissing
+                && problems.list().stream().anyMatch(Input::isMissingAuthorization)) {
             throw new Fault(
                     401, "authorization.missing", "The header Authorization must be given.");
         }
         problems.throwIfAny();
     }
 
-    private static boolean isMissingLogin(Problem problem) {
+    private static boolean isMissingAuthorization(Problem problem) {
         return problem.name().equalsIgnoreCase(AUTHORIZATION) && problem.detail().equals(MISSING);
     }
 

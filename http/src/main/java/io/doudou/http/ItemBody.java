@@ -41,11 +41,13 @@ public final class ItemBody implements Outgoing.Content, AutoCloseable {
      * Returns a view of these values as messages of another protocol. Only one of the two bodies
      * can be sent, and only once.
      *
-     * @param form encodes the JSON of a value as a message
+     * @param encoder encodes the JSON of a value as a message
      */
-    public ItemBody as(String otherType, UnaryOperator<byte[]> form) {
+    public ItemBody as(String otherType, UnaryOperator<byte[]> encoder) {
         return new ItemBody(
-                otherType, stream instanceof ItemStream items ? items.formed(form) : stream, begun);
+                otherType,
+                stream instanceof ItemStream items ? items.withEncoder(encoder) : stream,
+                begun);
     }
 
     public String type() {

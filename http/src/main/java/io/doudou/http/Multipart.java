@@ -33,7 +33,7 @@ public final class Multipart implements Outgoing.Content {
     public long size() {
         var size = (long) end().length;
         for (var part : parts) {
-            size += head(part).length + part.size() + LINE_END.length;
+            size += headers(part).length + part.size() + LINE_END.length;
         }
         return size;
     }
@@ -42,7 +42,7 @@ public final class Multipart implements Outgoing.Content {
     public InputStream open() {
         var streams = new ArrayList<InputStream>();
         for (var part : parts) {
-            streams.add(new ByteArrayInputStream(head(part)));
+            streams.add(new ByteArrayInputStream(headers(part)));
             streams.add(new Lazy(part));
             streams.add(new ByteArrayInputStream(LINE_END));
         }
@@ -52,8 +52,8 @@ public final class Multipart implements Outgoing.Content {
 
     private static final byte[] LINE_END = {'\r', '\n'};
 
-    private byte[] head(Part part) {
-        return ("--" + boundary + "\r\n" + part.head() + "\r\n\r\n")
+    private byte[] headers(Part part) {
+        return ("--" + boundary + "\r\n" + part.headers() + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -65,7 +65,7 @@ public final class Multipart implements Outgoing.Content {
     sealed interface Part {
 
         /** The header lines without the last line end. */
-        String head();
+        String headers();
 
         /** Length of the content in bytes. */
         long size();
@@ -76,7 +76,7 @@ public final class Multipart implements Outgoing.Content {
     /** A field. */
     record Text(String name, String value) implements Part {
         @Override
-        public String head() {
+        public String headers() {
             return "Content-Disposition: form-data; name=\"" + escape(name) + "\"";
         }
 
@@ -94,7 +94,7 @@ public final class Multipart implements Outgoing.Content {
     /** A file. */
     record File(String name, Upload upload) implements Part {
         @Override
-        public String head() {
+        public String headers() {
             return "Content-Disposition: form-data; name=\""
                     + escape(name)
                     + "\"; filename=\""

@@ -1,7 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.fault.Fault;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.MediaParameters;
 
 import java.util.Arrays;
@@ -19,7 +19,7 @@ final class RawContent {
      */
     static void check(Request request, String... types) {
         var headers = FieldList.of(request.headers());
-        var sent = headers.get(FieldNames.CONTENT_TYPE);
+        var sent = headers.get(HeaderNames.CONTENT_TYPE);
         if (!isOneOf(sent == null ? "" : sent, types)) {
             throw new Fault(
                     415,

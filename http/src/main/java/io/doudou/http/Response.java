@@ -7,8 +7,8 @@ import io.doudou.http.items.ItemFormat;
 import io.doudou.http.items.ItemStream;
 import io.doudou.http.text.AcceptHeader;
 import io.doudou.http.text.ContentDisposition;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.service.Created;
 import io.doudou.service.Download;
 import io.doudou.service.Reply;
@@ -26,16 +26,16 @@ public final class Response {
 
     public static final Body NO_BODY = new Body.None();
 
-    private static final String[] FRAMING = {
-        FieldNames.CONTENT_LENGTH, FieldNames.TRANSFER_ENCODING, FieldNames.CONNECTION
+    private static final String[] FRAMING_HEADERS = {
+        HeaderNames.CONTENT_LENGTH, HeaderNames.TRANSFER_ENCODING, HeaderNames.CONNECTION
     };
 
     /** Keeps browsers from sniffing user-supplied text as HTML. */
-    private static final String SNIFFING = "X-Content-Type-Options";
+    private static final String CONTENT_TYPE_OPTIONS = "X-Content-Type-Options";
 
-    private static final FieldList NO_FIELDS = FieldList.of();
+    private static final FieldList NO_HEADERS = FieldList.of();
     private static final FieldList JSON = FieldList.of("Content-Type", MediaType.JSON.text());
-    private static final Response NO_CONTENT = new Response(204, NO_FIELDS, NO_BODY);
+    private static final Response NO_CONTENT = new Response(204, NO_HEADERS, NO_BODY);
 
     private final int status;
     private final FieldList headers;
@@ -43,7 +43,7 @@ public final class Response {
     private final FieldList trailers;
 
     private Response(int status, FieldList headers, Body body) {
-        this(status, headers, body, NO_FIELDS);
+        this(status, headers, body, NO_HEADERS);
     }
 
     private Response(int status, FieldList headers, Body body, FieldList trailers) {
@@ -79,7 +79,7 @@ public final class Response {
      */
     public static <T extends @Nullable Object> Response jsonOrXml(
             Request request, String type, String name, JsonCodec<T> codec, T value) {
-        var accept = request.headers().first(FieldNames.ACCEPT).orElse("");
+        var accept = request.headers().first(HeaderNames.ACCEPT).orElse("");
         boolean isXml =
                 AcceptHeader.weightOf(accept, type)
                         > AcceptHeader.weightOf(accept, MediaType.JSON.text());
@@ -87,7 +87,7 @@ public final class Response {
                 isXml && request.protocol() == Request.Protocol.HTTP
                         ? of(200, type, XmlWriter.write(name, codec, value))
                         : json(request, codec, value);
-        return response.with("Vary", FieldNames.ACCEPT);
+        return response.with("Vary", HeaderNames.ACCEPT);
     }
 
     private static <T extends @Nullable Object> Response encoded(
@@ -105,7 +105,8 @@ public final class Response {
     /** 204 when an optional value is absent, else 200 with its JSON. */
     public static <T extends @Nullable Object> Response jsonIfPresent(
             Request request, JsonCodec<T> codec, T value) {
-        boolean isAbsent = value == null || (value instanceof Optional<?> held && held.isEmpty());
+        boolean isAbsent =
+                value == null || (value instanceof Optional<?> optional && optional.isEmpty());
         return isAbsent ? NO_CONTENT : json(request, codec, value);
     }
 
@@ -130,21 +131,24 @@ public final class Response {
     /** The status, headers and JSON of a reply; 304 if {@code If-None-Match} has its ETag. */
     public static <T extends @Nullable Object> Response reply(
             Request request, JsonCodec<T> codec, Reply<T> reply) {
-        return EntityTag.isKnown(request, reply)
-                ? of(304).withAll(reply)
-                : json(request, codec, reply.value()).withStatus(reply.status()).withAll(reply);
+        return EntityTag.isNotModified(request, reply)
+                ? of(304).withHeadersOf(reply)
+                : json(request, codec, reply.value())
+                        .withStatus(reply.status())
+                        .withHeadersOf(reply);
     }
 
     /** The status and headers of a reply without a body. */
     public static Response reply(Request request, Reply<?> reply) {
-        return of(EntityTag.isKnown(request, reply) ? 304 : reply.status()).withAll(reply);
+        return of(EntityTag.isNotModified(request, reply) ? 304 : reply.status())
+                .withHeadersOf(reply);
     }
 
-    private Response withAll(Reply<?> reply) {
+    private Response withHeadersOf(Reply<?> reply) {
         var more = headers.copy();
         for (var header : reply.headers()) {
             check(header.name(), header.value());
-            if (header.name().equalsIgnoreCase(FieldNames.CONTENT_TYPE)) {
+            if (header.name().equalsIgnoreCase(HeaderNames.CONTENT_TYPE)) {
                 more.remove(header.name());
             }
             more.add(header.name(), header.value());
@@ -159,10 +163,10 @@ public final class Response {
 
     /** 200 with a file: streamed with back-pressure, closed at the end, named as in RFC 6266. */
     public static Response download(Download file) {
-        return new Response(200, NO_FIELDS, new Body.Stream(file.size(), file.stream()))
+        return new Response(200, NO_HEADERS, new Body.Stream(file.size(), file.stream()))
                 .with("Content-Type", file.contentType())
                 .with("Content-Disposition", ContentDisposition.attachment(file.fileName()))
-                .with(SNIFFING, "nosniff");
+                .with(CONTENT_TYPE_OPTIONS, "nosniff");
     }
 
     /**
@@ -171,7 +175,7 @@ public final class Response {
      * reading thread.
      */
     public static Response stream(String contentType, InputStream content) {
-        return new Response(200, NO_FIELDS, new Body.Stream(OptionalLong.empty(), content))
+        return new Response(200, NO_HEADERS, new Body.Stream(OptionalLong.empty(), content))
                 .with("Content-Type", contentType);
     }
 
@@ -182,7 +186,7 @@ public final class Response {
      * disconnects, which interrupts that thread.
      */
     public static <T> Response items(Request request, JsonCodec<T> codec, Source<T> values) {
-        var format = ItemFormat.accepted(FieldList.of(request.headers()).get(FieldNames.ACCEPT));
+        var format = ItemFormat.accepted(FieldList.of(request.headers()).get(HeaderNames.ACCEPT));
         var items = values.map(value -> JsonWriter.write(codec, value));
         return stream(format.type(), new ItemStream(items, format))
                 .with("Cache-Control", "no-cache")
@@ -191,7 +195,7 @@ public final class Response {
 
     /** 200 with these bytes. */
     public static Response content(String type, byte[] content) {
-        return of(200, type, content).with(SNIFFING, "nosniff");
+        return of(200, type, content).with(CONTENT_TYPE_OPTIONS, "nosniff");
     }
 
     /** 200 with a text in UTF-8. */
@@ -203,7 +207,7 @@ public final class Response {
 
     /** 200 with a stream of any length, which is closed after it was sent. */
     public static Response content(String type, InputStream content) {
-        return stream(type, content).with(SNIFFING, "nosniff");
+        return stream(type, content).with(CONTENT_TYPE_OPTIONS, "nosniff");
     }
 
     /**
@@ -211,19 +215,19 @@ public final class Response {
      * {@code If-None-Match} has its ETag.
      */
     public static Response content(Request request, String type, Reply<?> reply) {
-        if (EntityTag.isKnown(request, reply)) {
-            return of(304).withAll(reply);
+        if (EntityTag.isNotModified(request, reply)) {
+            return of(304).withHeadersOf(reply);
         }
         var response =
                 reply.value() instanceof byte[] bytes
                         ? content(type, bytes)
                         : content(type, String.valueOf(reply.value()));
-        return response.withStatus(reply.status()).withAll(reply);
+        return response.withStatus(reply.status()).withHeadersOf(reply);
     }
 
     /** Any status with bytes. */
     public static Response of(int status, String contentType, byte[] content) {
-        return new Response(status, NO_FIELDS, new Body.Bytes(content))
+        return new Response(status, NO_HEADERS, new Body.Bytes(content))
                 .with("Content-Type", contentType);
     }
 
@@ -242,7 +246,7 @@ public final class Response {
 
     /** Any status without content. */
     public static Response of(int status) {
-        return new Response(status, NO_FIELDS, NO_BODY);
+        return new Response(status, NO_HEADERS, NO_BODY);
     }
 
     /**
@@ -261,13 +265,13 @@ public final class Response {
     }
 
     private static void check(String header, String value) {
-        FieldText.checkName(header);
+        HeaderSyntax.checkName(header);
         checkNotFraming(header);
-        FieldText.checkValue(header, value);
+        HeaderSyntax.checkValue(header, value);
     }
 
     private static void checkNotFraming(String header) {
-        for (var name : FRAMING) {
+        for (var name : FRAMING_HEADERS) {
             if (name.equalsIgnoreCase(header)) {
                 throw new IllegalArgumentException(
                         "header "

@@ -89,19 +89,20 @@ public record Route(
      * @param sunset the day on which it will be removed; empty: unknown
      */
     public Route deprecated(String since, String sunset) {
-        var inner = handler instanceof RestrictedHandler known ? known.handler() : handler;
+        var inner =
+                handler instanceof RestrictedHandler restricted ? restricted.handler() : handler;
         return with(new DeprecatedHandler(inner, since, sunset));
     }
 
     /** Returns a copy with another handler, such as a filtered one, and the same access rule. */
     public Route with(Handler other) {
-        var same = access().<Handler>map(who -> new RestrictedHandler(who, other)).orElse(other);
+        var same = access().<Handler>map(rule -> new RestrictedHandler(rule, other)).orElse(other);
         return new Route(name, method, path, consumes, produces, procedure, same, invalidStatus);
     }
 
     /** Returns a copy with this access rule. */
     public Route allowing(Access callers) {
-        var inner = handler instanceof RestrictedHandler known ? known.handler() : handler;
+        var inner = handler instanceof RestrictedHandler current ? current.handler() : handler;
         var restricted = new RestrictedHandler(callers, inner);
         return new Route(
                 name, method, path, consumes, produces, procedure, restricted, invalidStatus);
@@ -114,8 +115,8 @@ public record Route(
 
     /** The access rule; empty if the service declares none. */
     public Optional<Access> access() {
-        return handler instanceof RestrictedHandler known
-                ? Optional.of(known.access())
+        return handler instanceof RestrictedHandler restricted
+                ? Optional.of(restricted.access())
                 : Optional.empty();
     }
 

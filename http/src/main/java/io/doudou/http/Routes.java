@@ -79,10 +79,10 @@ public final class Routes {
     }
 
     /** Returns a copy with a default access rule for routes that have none. */
-    public Routes allowing(Access otherwise) {
+    public Routes allowing(Access defaultAccess) {
         var restricted =
                 list.stream()
-                        .map(each -> each.access().isEmpty() ? each.allowing(otherwise) : each)
+                        .map(each -> each.access().isEmpty() ? each.allowing(defaultAccess) : each)
                         .toList();
         return new Routes(service, contract, restricted, resources, shapes, errors, version);
     }
@@ -101,14 +101,14 @@ public final class Routes {
     }
 
     /**
-     * Returns a copy that loads the interface's resources with {@code opened}. Needed when its Java
-     * module does not open the package.
+     * Returns a copy that loads the interface's resources with {@code resourceLoader}. Needed when
+     * its Java module does not open the package.
      *
-     * @param opened opens a file by its name, or gives null: {@code
+     * @param resourceLoader opens a file by its name, or gives null: {@code
      *     UserService.class::getResourceAsStream}, written in that module
      */
-    public Routes documented(Function<String, @Nullable InputStream> opened) {
-        return new Routes(service, contract, list, opened, shapes, errors, version);
+    public Routes documented(Function<String, @Nullable InputStream> resourceLoader) {
+        return new Routes(service, contract, list, resourceLoader, shapes, errors, version);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class Routes {
      * all routes.
      */
     public Routes inChosenEncoding() {
-        var both = list.stream().map(route -> ChosenEncoding.offered(route, shapes)).toList();
+        var both = list.stream().map(route -> EncodingNegotiation.addTo(route, shapes)).toList();
         return new Routes(service, contract, both, resources, shapes, errors, version);
     }
 

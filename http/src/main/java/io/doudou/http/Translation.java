@@ -77,14 +77,14 @@ final class Translation implements Filter {
         for (var bundle : texts) {
             var text = bundle.getProperty(key.group(1));
             if (text != null) {
-                return filled(text, key.group(2));
+                return interpolate(text, key.group(2));
             }
         }
         return key.group(3);
     }
 
     /** Interpolates the attributes of the constraint into a message. */
-    private static String filled(String text, String members) {
+    private static String interpolate(String text, String members) {
         return MEMBER.matcher(text)
                 .replaceAll(
                         name -> {
@@ -128,9 +128,9 @@ final class Translation implements Filter {
     }
 
     private Optional<Properties> bundle(String suffix) {
-        var known = bundles.get(suffix);
-        if (known != null) {
-            return known;
+        var cached = bundles.get(suffix);
+        if (cached != null) {
+            return cached;
         }
         var read = read(BUNDLE + suffix + ".properties");
         if (bundles.size() < BUNDLES_MAX) {

@@ -62,11 +62,11 @@ public final class Validators {
                             if (result.isInstance(self)) {
                                 return self;
                             }
-                            return result.isInterface() ? context(result) : none(method);
+                            return result.isInterface() ? context(result) : defaultResult(method);
                         }));
     }
 
-    private static @Nullable Object none(Method method) {
+    private static @Nullable Object defaultResult(Method method) {
         return switch (method.getName()) {
             case "equals" -> false;
             case "hashCode" -> 0;

@@ -5,7 +5,7 @@
  * io.doudou.http.Response}, run on virtual threads; Netty appears in no public signature. Generated
  * code uses {@code Routes}, {@code Route}, {@code Input}, {@code Call} and {@code ServiceClient}.
  * They are run by other packages: servers in {@code http.server}, clients in {@code http.client},
- * programs in {@code app}. Sees {@code http.text}, {@code http.form} and {@code http.items}. Begin
+ * programs in {@code app}. Uses {@code http.text}, {@code http.form} and {@code http.items}. Begin
  * with {@code Handler}, then {@code Route}.
  */
 @NullMarked

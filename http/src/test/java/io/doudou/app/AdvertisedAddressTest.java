@@ -24,8 +24,8 @@ class AdvertisedAddressTest {
         "[fd00::1]:80, https://[fd00::1]:80",
         "http://users.example, http://users.example",
     })
-    void theConfiguredAddressIsAnnounced(String chosen, String address) {
-        var settings = Settings.none().with(HttpOptions.ADVERTISE, chosen);
+    void theConfiguredAddressIsAnnounced(String configured, String address) {
+        var settings = Settings.none().with(HttpOptions.ADVERTISE, configured);
         assertThat(address(settings, "10.0.0.5")).isEqualTo(address);
     }
 
@@ -36,7 +36,7 @@ class AdvertisedAddressTest {
     }
 
     @Test
-    void aServerOnAllAddressesIsAnnouncedAtTheHostThatTheRegistryTells() {
+    void aWildcardServerIsAnnouncedAtTheHostFromTheRegistry() {
         assertThat(address(Settings.none(), "10.0.0.5")).isEqualTo("https://10.0.0.5:6060");
         assertThat(address(Settings.none(), "fd00::5")).isEqualTo("https://[fd00::5]:6060");
     }
@@ -48,7 +48,7 @@ class AdvertisedAddressTest {
                 .isEqualTo(address(Settings.none(), own));
     }
 
-    private static String address(Settings settings, String told) {
-        return AdvertisedAddress.address(settings, LISTENING, () -> Optional.of(told));
+    private static String address(Settings settings, String registryHost) {
+        return AdvertisedAddress.address(settings, LISTENING, () -> Optional.of(registryHost));
     }
 }

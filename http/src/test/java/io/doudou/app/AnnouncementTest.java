@@ -36,7 +36,7 @@ class AnnouncementTest {
                         routes("users", "Users.Find"),
                         routes("shop.v1", "Articles.Find"));
         var announced = new AnnouncedAddress("http://127.0.0.1:6060", Map.of());
-        new Announcement(Settings.none(), registry, served, announced, new Random(1)).make();
+        new Announcement(Settings.none(), registry, served, announced, new Random(1)).register();
 
         var services = registry.lookup("shop.v1");
         assertThat(services).hasSize(1);

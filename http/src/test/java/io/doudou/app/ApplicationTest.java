@@ -56,14 +56,14 @@ class ApplicationTest {
 
     @AutoClose private static final Opened OPENED = new Opened();
     private static final Map<Place, Application> CALLERS = new EnumMap<>(Place.class);
-    private static Application here;
+    private static Application server;
 
     @BeforeAll
     static void start() {
-        here = OPENED.add(Local.application(Map.of())).serve(routes()).start();
-        CALLERS.put(Place.HERE, here);
-        CALLERS.put(Place.ELSEWHERE, OPENED.add(caller(here.address())));
-        CALLERS.put(Place.CALLED, OPENED.add(caller(here.address().replace("http:", "mucp:"))));
+        server = OPENED.add(Local.application(Map.of())).serve(routes()).start();
+        CALLERS.put(Place.HERE, server);
+        CALLERS.put(Place.ELSEWHERE, OPENED.add(caller(server.address())));
+        CALLERS.put(Place.CALLED, OPENED.add(caller(server.address().replace("http:", "mucp:"))));
         var backbone = OPENED.add(Backbone.inMemory());
         OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
         CALLERS.put(
@@ -167,7 +167,7 @@ class ApplicationTest {
 
     @Test
     void anAddressThatIsSetWinsOverTheServiceInTheSameProcess() {
-        var settings = Local.settings(Map.of("ECHOSVC", here.address()));
+        var settings = Local.settings(Map.of("ECHOSVC", server.address()));
         try (var both = Application.with(settings).serve(routes()).start()) {
             assertThat(both.client("echosvc").json(getEcho("x"), TEXT))
                     .isEqualTo("x from 127.0.0.1");
@@ -206,7 +206,7 @@ class ApplicationTest {
 
     @ParameterizedTest
     @EnumSource
-    void requestIdTraceAndMetadataAreHandedOn(Place place) {
+    void requestIdTraceAndMetadataArePropagated(Place place) {
         var trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
         var scope =
                 new CallScope(
@@ -300,7 +300,7 @@ class ApplicationTest {
 
     @Test
     void anUnknownServiceSaysHowToFindIt() {
-        assertThatThrownBy(() -> here.client("user-svc").json(getEcho("x"), TEXT))
+        assertThatThrownBy(() -> server.client("user-svc").json(getEcho("x"), TEXT))
                 .isInstanceOf(Unreachable.class)
                 .hasMessage(
                         "no node of user-svc is known: start one, or set"
@@ -310,15 +310,15 @@ class ApplicationTest {
     @Test
     void aSelectionThatNoNodeMatchesSaysSo() {
         var other = Selection.among(NodeFilter.version("no such version"));
-        assertThatThrownBy(() -> here.client("echosvc", other).json(getEcho("x"), TEXT))
+        assertThatThrownBy(() -> server.client("echosvc", other).json(getEcho("x"), TEXT))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageStartingWith("none of the known nodes of echosvc (1) can be chosen:");
     }
 
     @Test
-    void callsGoToTheNodeThatLives() throws IOException {
+    void callsGoToTheLiveNode() throws IOException {
         try (var gone = new RefusingPort();
-                var caller = caller(gone.address() + "," + here.address())) {
+                var caller = caller(gone.address() + "," + server.address())) {
             for (int i = 0; i < 10; i++) {
                 assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).startsWith("x");
             }
@@ -337,54 +337,54 @@ class ApplicationTest {
 
     @Test
     void onlyIdempotentCallsAreRetriedAfterALostResponse() throws IOException {
-        var asked = new AtomicInteger();
+        var requests = new AtomicInteger();
         try (var node =
                         new RawNode(
                                 line -> {
                                     line.request();
-                                    asked.incrementAndGet();
+                                    requests.incrementAndGet();
                                 });
                 var caller = caller(node.address())) {
             var client = caller.client("echosvc");
             assertThatThrownBy(() -> client.none(Call.of("Pay", "POST", "/pay")))
                     .isInstanceOf(Unknown.class);
-            assertThat(asked.getAndSet(0)).isEqualTo(1);
+            assertThat(requests.getAndSet(0)).isEqualTo(1);
             assertThatThrownBy(() -> client.none(Call.of("GetIt", "GET", "/it")))
                     .isInstanceOf(Unknown.class);
-            assertThat(asked.getAndSet(0)).isEqualTo(3);
+            assertThat(requests.getAndSet(0)).isEqualTo(3);
         }
     }
 
     @Test
     void aBusyNodeIsRetriedAndAPartialResponseIsNot() throws IOException {
-        var asked = new AtomicInteger();
+        var requests = new AtomicInteger();
         try (var node =
                         new RawNode(
                                 line -> {
                                     while (line.request() != null) {
-                                        line.say(
-                                                asked.incrementAndGet() == 1
-                                                        ? RawNode.answer("503 Busy", "a/b", "")
+                                        line.send(
+                                                requests.incrementAndGet() == 1
+                                                        ? RawNode.response("503 Busy", "a/b", "")
                                                         : RawNode.ok("\"done\""));
                                     }
                                 });
                 var caller = caller(node.address())) {
             assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).isEqualTo("done");
-            assertThat(asked.get()).isEqualTo(2);
+            assertThat(requests.get()).isEqualTo(2);
         }
-        asked.set(0);
+        requests.set(0);
         try (var node =
                         new RawNode(
                                 line -> {
                                     line.request();
-                                    asked.incrementAndGet();
-                                    line.say("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n\"ha");
+                                    requests.incrementAndGet();
+                                    line.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n\"ha");
                                 });
                 var caller = caller(node.address())) {
             assertThatThrownBy(() -> caller.client("echosvc").json(getEcho("x"), TEXT))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("in the middle of the response, after 3 bytes");
-            assertThat(asked.get()).isEqualTo(1);
+            assertThat(requests.get()).isEqualTo(1);
         }
     }
 
@@ -397,29 +397,29 @@ class ApplicationTest {
     }
 
     @Test
-    void callFiltersStandAroundEachAttemptTheFirstAddedOutermost() throws IOException {
+    void callFiltersWrapEachAttemptFirstAddedOutermost() throws IOException {
         var gone = OPENED.add(new RefusingPort()).address();
-        var said = new ConcurrentLinkedQueue<String>();
+        var events = new ConcurrentLinkedQueue<String>();
         var settings =
-                Local.settings(Map.of("ECHOSVC", gone + "," + here.address()))
+                Local.settings(Map.of("ECHOSVC", gone + "," + server.address()))
                         .with(ClientOptions.SELECTOR, ClientOptions.Strategy.ROUND_ROBIN);
         try (var caller = Application.with(settings)) {
             caller.callFilter(
                             (attempt, next) -> {
-                                said.add("outer " + attempt.method() + " " + attempt.status());
+                                events.add("outer " + attempt.method() + " " + attempt.status());
                                 next.run();
-                                said.add("outer " + attempt.status());
+                                events.add("outer " + attempt.status());
                             })
                     .callFilter(
                             (attempt, next) -> {
-                                said.add("inner " + attempt.node().address().equals(gone));
+                                events.add("inner " + attempt.node().address().equals(gone));
                                 attempt.header("X-Request-ID", "from-filter");
                                 next.run();
                             });
             var call = call("GetScope", "/scope");
             assertThat(caller.client("echosvc").json(call, TEXT)).startsWith("from-filter ");
         }
-        assertThat(said)
+        assertThat(events)
                 .containsExactly(
                         "outer GetScope 0",
                         "inner true",
@@ -429,8 +429,8 @@ class ApplicationTest {
     }
 
     @Test
-    void aCallFilterThatForgetsTheAttemptIsAMistakeOfTheProgram() {
-        try (var caller = caller(here.address())) {
+    void aCallFilterThatSkipsTheAttemptThrows() {
+        try (var caller = caller(server.address())) {
             caller.callFilter((attempt, next) -> {});
             assertThatThrownBy(() -> caller.client("echosvc").json(getEcho("x"), TEXT))
                     .isInstanceOf(IllegalStateException.class)

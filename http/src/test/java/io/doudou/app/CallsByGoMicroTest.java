@@ -117,8 +117,8 @@ class CallsByGoMicroTest {
         return Stream.concat(first, Stream.of(more)).toArray(String[]::new);
     }
 
-    private static String error(HttpResponse<?> answer) {
-        return answer.headers().firstValue("Micro-Error").orElse("");
+    private static String error(HttpResponse<?> response) {
+        return response.headers().firstValue("Micro-Error").orElse("");
     }
 
     @Test
@@ -126,8 +126,8 @@ class CallsByGoMicroTest {
         var settings = Local.settings(Map.of("GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1"));
         try (var behind = Application.with(settings).serve(routes()).start()) {
             var headers = headers("Greeter.GetSum", "X-Forwarded-For", "10.0.0.7");
-            var answer = post(behind, "{\"name\":\"n\",\"numbers\":[1,2]}", headers);
-            assertThat(answer.body()).isEqualTo("\"n3\"");
+            var response = post(behind, "{\"name\":\"n\",\"numbers\":[1,2]}", headers);
+            assertThat(response.body()).isEqualTo("\"n3\"");
         }
     }
 
@@ -147,8 +147,8 @@ class CallsByGoMicroTest {
     }
 
     @Test
-    void aCallIsAPostWhoseEndpointStandsInAHeader() throws Exception {
-        var answer =
+    void aCallIsAPostWithTheEndpointInAHeader() throws Exception {
+        var response =
                 post(
                         "{\"name\":\"John\"}\n",
                         "Content-Type",
@@ -165,26 +165,26 @@ class CallsByGoMicroTest {
                         "greeter",
                         "Timeout",
                         "5000000000");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("\"Hello John\"");
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/json");
-        assertThat(error(answer)).isEmpty();
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("\"Hello John\"");
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
+        assertThat(error(response)).isEmpty();
     }
 
     @Test
     void theOlderHeaderNamesAndTheMethodAloneAreUnderstood() throws Exception {
         var json = "{\"name\":\"a\"}";
-        var answer =
+        var response =
                 post(json, "Content-Type", "application/json", "X-Micro-Method", "Greeter.Hello");
-        assertThat(answer.body()).isEqualTo("\"Hello a\"");
+        assertThat(response.body()).isEqualTo("\"Hello a\"");
     }
 
     /** go-micro's handlers forward the headers they received, including the stream header. */
     @Test
-    void aCallWithTheHeaderOfAStreamIsACallWhenItsProcedureDoesNotStream() throws Exception {
+    void theStreamHeaderIsIgnoredForAUnaryProcedure() throws Exception {
         for (var endpoint : List.of("Greeter.Hello", "Greeter.Nope")) {
-            var answer = call(endpoint, "{\"name\":\"a\"}", "Micro-Stream", "7");
-            assertThat(answer.body() + error(answer))
+            var response = call(endpoint, "{\"name\":\"a\"}", "Micro-Stream", "7");
+            assertThat(response.body() + error(response))
                     .isIn("\"Hello a\"", "rpc: can't find method Nope");
         }
     }
@@ -212,10 +212,10 @@ class CallsByGoMicroTest {
 
     @Test
     void aFaultIsTheErrorOfGoMicroAndItsStatusOnTheWireIs200() throws Exception {
-        var answer = call("Greeter.GetRefusal", "{}");
-        assertThat(answer.statusCode()).isEqualTo(200);
+        var response = call("Greeter.GetRefusal", "{}");
+        assertThat(response.statusCode()).isEqualTo(200);
         // The bytes are UTF-8, which this client reads as Latin-1.
-        assertThat(error(answer))
+        assertThat(error(response))
                 .isEqualTo(
                         "{\"id\":\"greeter\",\"code\":403,"
                                 + "\"detail\":\"not \\u003cyou\\u003e \\u0026 \u00c3\u00bc\","
@@ -234,8 +234,8 @@ class CallsByGoMicroTest {
                         .procedure("Greeter.Wait", Passing.BODY);
         var routes = Routes.of("greeter", CallsByGoMicroTest.class).route(waiting);
         try (var slow = Application.with(settings).serve(routes).start()) {
-            var fields = headers("Greeter.Wait");
-            var late = post(slow, "{}", fields);
+            var headers = headers("Greeter.Wait");
+            var late = post(slow, "{}", headers);
             assertThat(late.statusCode()).isEqualTo(200);
             assertThat(error(late))
                     .isEqualTo(
@@ -243,7 +243,7 @@ class CallsByGoMicroTest {
                                     + "\"detail\":\"The request was not done in time.\","
                                     + "\"status\":\"Request Timeout\"}");
             assertThat(late.headers().firstValue("X-Request-ID")).isPresent();
-            assertThat(error(post(slow, " ".repeat(1001), fields))).contains("\"code\":413");
+            assertThat(error(post(slow, " ".repeat(1001), headers))).contains("\"code\":413");
         }
     }
 
@@ -260,8 +260,8 @@ class CallsByGoMicroTest {
     }
 
     @Test
-    void metadataAreHeadersAndTheLimitIsNotAmongThem() throws Exception {
-        var answer =
+    void headersBecomeMetadataExceptTheTimeout() throws Exception {
+        var response =
                 call(
                         "Greeter.GetMeta",
                         "{}",
@@ -271,7 +271,7 @@ class CallsByGoMicroTest {
                         "5000000000",
                         "X-User-Id",
                         "john, b=1");
-        assertThat(answer.body()).isEqualTo("\"{x-user-id=john, b=1} true\"");
+        assertThat(response.body()).isEqualTo("\"{x-user-id=john, b=1} true\"");
     }
 
     @Test
@@ -309,12 +309,12 @@ class CallsByGoMicroTest {
     }
 
     @Test
-    void aCallerSendsWhatGoMicroExpectsAndReadsWhatItAnswers() throws Exception {
-        var heard = new LinkedBlockingQueue<RawNode.Heard>();
+    void theClientSendsGoMicroRequestsAndReadsItsErrors() throws Exception {
+        var received = new LinkedBlockingQueue<RawNode.ReceivedRequest>();
         var refusal =
                 "HTTP/1.1 200 OK\r\nMicro-Error: {\"id\":\"g\",\"code\":404,\"detail\":\"ü\"}"
                         + "\r\nContent-Length: 0\r\n\r\n";
-        try (var node = RawNode.saying(refusal, heard::add);
+        try (var node = RawNode.responding(refusal, received::add);
                 var caller =
                         Local.application(
                                 Map.of("GREETER", node.address().replace("http:", "mucp:")))) {
@@ -325,7 +325,7 @@ class CallsByGoMicroTest {
                             .queryAll("numbers", Scalar.INT, List.of(1, 2));
             assertThatThrownBy(() -> caller.client("greeter").json(call, TEXT))
                     .isEqualTo(new Fault(404, "http.404", "ü").with("id", "g"));
-            assertThat(String.join("\r\n", heard.take().head()) + "\r\n")
+            assertThat(String.join("\r\n", received.take().headerLines()) + "\r\n")
                     .startsWith("POST / HTTP/1.1\r\n")
                     .contains("Micro-Service: greeter\r\n")
                     .contains("Micro-Method: Greeter.GetSum\r\n")

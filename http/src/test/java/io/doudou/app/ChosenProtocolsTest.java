@@ -30,17 +30,17 @@ class ChosenProtocolsTest {
                 "grpc      | http grpc",
                 "http,mucp | http mucp",
             })
-    void theOthersAreNotAnswered(String chosen, String spoken) throws Exception {
-        var settings = Map.of("GDD_PROTOCOLS", chosen, "GDD_ROUTE_ROOT_PATH", "/api");
+    void onlyConfiguredProtocolsAreServed(String configured, String reachable) throws Exception {
+        var settings = Map.of("GDD_PROTOCOLS", configured, "GDD_ROUTE_ROOT_PATH", "/api");
 
-        assertThat(spoken(settings)).isEqualTo(spoken);
+        assertThat(reachableProtocols(settings)).isEqualTo(reachable);
     }
 
     @Test
     void theAnnouncedProtocolIsAlwaysEnabled() throws Exception {
         var settings = Map.of("GDD_PROTOCOLS", "http", "GDD_TRANSPORT", "grpc");
 
-        assertThat(spoken(settings)).isEqualTo("http grpc");
+        assertThat(reachableProtocols(settings)).isEqualTo("http grpc");
     }
 
     @Test
@@ -54,28 +54,28 @@ class ChosenProtocolsTest {
     }
 
     /** The protocols by which one method is reached. */
-    private static String spoken(Map<String, String> settings) throws Exception {
+    private static String reachableProtocols(Map<String, String> settings) throws Exception {
         try (var service = Local.application(settings).serve(GrpcGreeter.routes()).start()) {
             var route = settings.getOrDefault("GDD_ROUTE_ROOT_PATH", "") + "/hello";
-            var spoken = new StringJoiner(" ");
+            var reachable = new StringJoiner(" ");
             if (post(service.address() + route, "Accept", "*/*") == 200) {
-                spoken.add("http");
+                reachable.add("http");
             }
             if (isGrpc(URI.create(service.address()).getPort())) {
-                spoken.add("grpc");
+                reachable.add("grpc");
             }
             if (post(service.address() + "/", "Micro-Endpoint", "Greeter.Hello") == 200) {
-                spoken.add("mucp");
+                reachable.add("mucp");
             }
-            return spoken.toString();
+            return reachable.toString();
         }
     }
 
-    private static int post(String url, String field, String value) throws Exception {
+    private static int post(String url, String header, String value) throws Exception {
         try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             var request =
                     HttpRequest.newBuilder(URI.create(url))
-                            .headers("Content-Type", "application/json", field, value)
+                            .headers("Content-Type", "application/json", header, value)
                             .POST(BodyPublishers.ofString("{\"name\":\"ann\"}"))
                             .build();
             return client.send(request, BodyHandlers.discarding()).statusCode();

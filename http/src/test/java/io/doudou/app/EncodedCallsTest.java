@@ -94,7 +94,7 @@ class EncodedCallsTest {
         return Routes.of("greeter", EncodedCallsTest.class)
                 .shaped(() -> SHAPES)
                 .route(Procedures.unary("Greeter.Hello", EncodedCallsTest::hello))
-                .route(Procedures.unary("Greeter.Turn", EncodedCallsTest::turn))
+                .route(Procedures.unary("Greeter.Turn", EncodedCallsTest::reverse))
                 .route(Procedures.serverStream("Greeter.Count", EncodedCallsTest::count))
                 .route(Procedures.clientStream("Greeter.Sum", EncodedCallsTest::sum))
                 .route(Procedures.unary("Greeter.Secret", EncodedCallsTest::hello))
@@ -110,7 +110,7 @@ class EncodedCallsTest {
         return Response.json(TEXTS, Map.of("greeting", "Hello " + name));
     }
 
-    private static Response turn(Request request) {
+    private static Response reverse(Request request) {
         var body = Procedures.body(request, "bytes", BYTES);
         return Response.json(BYTES, new StringBuilder(text(body)).reverse().toString().getBytes());
     }
@@ -153,27 +153,27 @@ class EncodedCallsTest {
         return post(body, "Content-Type", type, "Micro-Endpoint", procedure);
     }
 
-    private static String error(HttpResponse<?> answer) {
-        return answer.headers().firstValue("Micro-Error").orElse("");
+    private static String error(HttpResponse<?> response) {
+        return response.headers().firstValue("Micro-Error").orElse("");
     }
 
-    private static String type(HttpResponse<?> answer) {
-        return answer.headers().firstValue("Content-Type").orElse("");
+    private static String type(HttpResponse<?> response) {
+        return response.headers().firstValue("Content-Type").orElse("");
     }
 
     // Header form.
 
     @Test
     void aBareMessageOfProtobufIsAnsweredInProtobuf() throws Exception {
-        var answer = call("Greeter.Hello", PROTOBUF, hex("0a044a6f686e"));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(error(answer)).isEmpty();
-        assertThat(type(answer)).isEqualTo(PROTOBUF);
-        assertThat(answer.body()).isEqualTo(hex("120a48656c6c6f204a6f686e"));
+        var response = call("Greeter.Hello", PROTOBUF, hex("0a044a6f686e"));
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(error(response)).isEmpty();
+        assertThat(type(response)).isEqualTo(PROTOBUF);
+        assertThat(response.body()).isEqualTo(hex("120a48656c6c6f204a6f686e"));
     }
 
     @Test
-    void aMessageWithoutContentTypeIsProtobufAndNoBytesAreZeros() throws Exception {
+    void theDefaultTypeIsProtobufAndAnEmptyBodyHasDefaultValues() throws Exception {
         var untyped = post(hex("0a044a6f686e"), "Micro-Endpoint", "Greeter.Hello");
         assertThat(untyped.body()).isEqualTo(hex("120a48656c6c6f204a6f686e"));
         var empty = call("Greeter.Hello", PROTOBUF, new byte[0]);
@@ -182,9 +182,9 @@ class EncodedCallsTest {
 
     @Test
     void aFaultIsTheSameErrorInEveryEncoding() throws Exception {
-        var answer = call("Greeter.Hello", PROTOBUF, hex("0a066e6f626f6479"));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(error(answer))
+        var response = call("Greeter.Hello", PROTOBUF, hex("0a066e6f626f6479"));
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(error(response))
                 .isEqualTo(
                         "{\"id\":\"greeter\",\"code\":404,\"detail\":\"boom\","
                                 + "\"status\":\"Not Found\"}");
@@ -202,17 +202,17 @@ class EncodedCallsTest {
 
     @Test
     void messagesWithoutDescriptorsAreJsonOnly() throws Exception {
-        var answer = call("Greeter.Secret", PROTOBUF, new byte[0]);
-        assertThat(text(answer.body())).isEqualTo("unsupported Content-Type: " + PROTOBUF);
-        assertThat(error(answer)).isEqualTo("unsupported Content-Type: " + PROTOBUF);
+        var response = call("Greeter.Secret", PROTOBUF, new byte[0]);
+        assertThat(text(response.body())).isEqualTo("unsupported Content-Type: " + PROTOBUF);
+        assertThat(error(response)).isEqualTo("unsupported Content-Type: " + PROTOBUF);
     }
 
     @Test
     void rawBytesAreTheBytesOfAMessageThatHoldsNothingElse() throws Exception {
         var type = "application/octet-stream";
-        var answer = call("Greeter.Turn", type, new byte[] {'a', 'b', 'c'});
-        assertThat(text(answer.body())).isEqualTo("cba");
-        assertThat(type(answer)).isEqualTo(type);
+        var response = call("Greeter.Turn", type, new byte[] {'a', 'b', 'c'});
+        assertThat(text(response.body())).isEqualTo("cba");
+        assertThat(type(response)).isEqualTo(type);
         assertThat(error(call("Greeter.Hello", type, new byte[] {1})))
                 .contains("\"code\":400")
                 .contains("has no form as raw bytes");
@@ -226,12 +226,12 @@ class EncodedCallsTest {
         "application/grpc, 00000000060a044a6f686e, 000000000c120a48656c6c6f204a6f686e",
         "application/grpc+proto, 00000000060a044a6f686e, 000000000c120a48656c6c6f204a6f686e"
     })
-    void otherEncodingsAreAnsweredInTheirOwn(String type, String request, String response)
+    void theResponseHasTheEncodingOfTheRequest(String type, String request, String response)
             throws Exception {
-        var answer = call("Greeter.Hello", type, hex(request));
-        assertThat(error(answer)).isEmpty();
-        assertThat(answer.body()).asHexString().isEqualToIgnoringCase(response);
-        assertThat(type(answer)).isEqualTo(type);
+        var actual = call("Greeter.Hello", type, hex(request));
+        assertThat(error(actual)).isEmpty();
+        assertThat(actual.body()).asHexString().isEqualToIgnoringCase(response);
+        assertThat(type(actual)).isEqualTo(type);
     }
 
     /** {@code [0,"7","Greeter.Hello",[{"name":"John"}]]}, as a plugin of go-micro writes calls. */
@@ -242,9 +242,9 @@ class EncodedCallsTest {
                 "9400a137ad"
                         + HexFormat.of()
                                 .formatHex("Greeter.Hello".getBytes(StandardCharsets.US_ASCII));
-        var answer = call("Greeter.Hello", type, hex(begin + "9181a46e616d65a44a6f686e"));
-        assertThat(error(answer)).isEmpty();
-        assertThat(answer.body())
+        var response = call("Greeter.Hello", type, hex(begin + "9181a46e616d65a44a6f686e"));
+        assertThat(error(response)).isEmpty();
+        assertThat(response.body())
                 .asHexString()
                 .isEqualToIgnoringCase("9401a137c0" + "81a86772656574696e67aa48656c6c6f204a6f686e");
 
@@ -258,14 +258,14 @@ class EncodedCallsTest {
     void jsonInAFrameIsAnsweredInAFrame() throws Exception {
         var json = "{\"name\":\"John\"}";
         var frame = ("\0\0\0\0" + (char) json.length() + json).getBytes(StandardCharsets.US_ASCII);
-        var answer = call("Greeter.Hello", "application/grpc+json", frame);
-        assertThat(text(answer.body())).endsWith("{\"greeting\":\"Hello John\"}");
-        assertThat(answer.headers().firstValue("Grpc-Status")).hasValue("0");
+        var response = call("Greeter.Hello", "application/grpc+json", frame);
+        assertThat(text(response.body())).endsWith("{\"greeting\":\"Hello John\"}");
+        assertThat(response.headers().firstValue("Grpc-Status")).hasValue("0");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0100000000", "00000000ff", "00ffffffff", "0000", "000000000100 00"})
-    void aFrameWhoseLengthLiesIsRefused(String hex) throws Exception {
+    void aFrameWithAWrongLengthIsRefused(String hex) throws Exception {
         assertThat(error(call("Greeter.Hello", "application/grpc", hex(hex))))
                 .contains("\"code\":400")
                 .contains("not one gRPC frame");
@@ -277,7 +277,7 @@ class EncodedCallsTest {
             caller.send("");
             caller.send("\b\n");
             caller.send("\b");
-            assertThat(caller.answer())
+            assertThat(caller.readResponse())
                     .contains("\"code\":400")
                     .contains("the protobuf message is cut off");
         }
@@ -288,7 +288,8 @@ class EncodedCallsTest {
     void aStreamOfMessagesWithoutDescriptorsIsRefused() throws Exception {
         try (var caller = new MicroCaller(service.address(), "Greeter.Secrets", PROTOBUF)) {
             caller.send("");
-            assertThat(caller.answer()).isEqualTo("[unsupported Content-Type: " + PROTOBUF + "]");
+            assertThat(caller.readResponse())
+                    .isEqualTo("[unsupported Content-Type: " + PROTOBUF + "]");
         }
     }
 
@@ -298,33 +299,33 @@ class EncodedCallsTest {
     @ValueSource(strings = {PROTO_RPC, PROTOBUF, "application/octet-stream"})
     void theEnvelopeOf2016HasTheBytesOfTheVectors(String type) throws Exception {
         var request = hex("00000018" + HELLO + "00000006 0a044a6f686e");
-        var answer = post(request, "Content-Type", type);
-        assertThat(answer.body())
+        var response = post(request, "Content-Type", type);
+        assertThat(response.body())
                 .isEqualTo(hex("0000001a" + HELLO + "1a00 0000000c 120a48656c6c6f204a6f686e"));
-        assertThat(type(answer)).isEqualTo(PROTO_RPC);
+        assertThat(type(response)).isEqualTo(PROTO_RPC);
     }
 
     @Test
     void zerosMayBeLeftOutOfTheEnvelopeAndHeadersChangeNothing() throws Exception {
         var request = hex("0000000f 0a0d477265657465722e48656c6c6f 00000006 0a044a6f686e");
-        var answer = call("Other.Name", PROTO_RPC, request);
-        assertThat(answer.body())
+        var response = call("Other.Name", PROTO_RPC, request);
+        assertThat(response.body())
                 .isEqualTo(hex("0000001a" + HELLO + "1a00 0000000c 120a48656c6c6f204a6f686e"));
     }
 
     @Test
     void anErrorInTheEnvelopeHasNoMessage() throws Exception {
         var request = hex("00000018" + HELLO + "00000008 0a066e6f626f6479");
-        var answer = text(post(request, "Content-Type", PROTO_RPC).body());
-        assertThat(answer)
+        var response = text(post(request, "Content-Type", PROTO_RPC).body());
+        assertThat(response)
                 .contains("{\"id\":\"greeter\",\"code\":404,\"detail\":\"boom\"")
                 .endsWith("\0\0\0\0");
     }
 
     @Test
     void callersThatLeaveTheEnvelopeOutAreUnderstoodByTheirHeaders() throws Exception {
-        var answer = call("Greeter.Hello", PROTO_RPC, hex("0a044a6f686e"));
-        assertThat(text(answer.body())).endsWith("Hello John");
+        var response = call("Greeter.Hello", PROTO_RPC, hex("0a044a6f686e"));
+        assertThat(text(response.body())).endsWith("Hello John");
     }
 
     @ParameterizedTest
@@ -381,7 +382,7 @@ class EncodedCallsTest {
     /** The client's only connection is free again, however the encoding failed. */
     @ParameterizedTest
     @CsvSource({"mucp, json", "mucp, protobuf", "http, json", "grpc, protobuf"})
-    void aCallWhoseValueCannotBeWrittenTakesNothingFromTheNext(String protocol, String codec) {
+    void anEncodingFailureReleasesTheConnection(String protocol, String codec) {
         var settings =
                 Map.of(
                         "GREETER",
@@ -424,10 +425,10 @@ class EncodedCallsTest {
 
     @Test
     void rawBytesGoBothWays() {
-        var turning =
+        var reversing =
                 Procedures.call("Greeter.Turn", SHAPES).body("bytes", BYTES, new byte[] {'x', 'y'});
         try (var caller = caller("bytes")) {
-            assertThat(clientIn(caller).json(turning, BYTES)).isEqualTo(new byte[] {'y', 'x'});
+            assertThat(clientIn(caller).json(reversing, BYTES)).isEqualTo(new byte[] {'y', 'x'});
         }
     }
 
@@ -440,13 +441,13 @@ class EncodedCallsTest {
                         new RawNode(
                                 line -> {
                                     requests.add(line.request().body());
-                                    line.say(
+                                    line.send(
                                             "HTTP/1.1 200 OK\r\nContent-Type:"
                                                     + " application/msgpackrpc\r\nContent-Length: "
                                                     + (begin.length + message.length)
                                                     + "\r\n\r\n");
-                                    line.say(begin);
-                                    line.say(message);
+                                    line.send(begin);
+                                    line.send(message);
                                 });
                 var caller = caller(node.address(), "msgpackrpc")) {
             assertThat(clientIn(caller).json(hello("John"), TEXTS))
@@ -467,8 +468,8 @@ class EncodedCallsTest {
                         new RawNode(
                                 line -> {
                                     line.request();
-                                    line.say("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n");
-                                    line.say(list);
+                                    line.send("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n");
+                                    line.send(list);
                                 });
                 var caller = caller(node.address(), "msgpack")) {
             assertThat((List<?>) clientIn(caller).json(listing, any)).hasSize(4);
@@ -487,14 +488,14 @@ class EncodedCallsTest {
 
     /** go-micro servers respond like this, with status 200 and no error header. */
     @Test
-    void aNodeThatDoesNotSpeakTheEncodingIsQuoted() throws Exception {
+    void anUnsupportedEncodingFailsWithTheTextOfTheNode() throws Exception {
         var text = "unsupported Content-Type: application/msgpack";
-        var answer =
+        var response =
                 "HTTP/1.1 200 OK\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: "
                         + text.length()
                         + "\r\n\r\n"
                         + text;
-        try (var node = RawNode.sayingOnce(answer);
+        try (var node = RawNode.respondingOnce(response);
                 var caller = caller(node.address(), "msgpack")) {
             assertThatThrownBy(() -> clientIn(caller).json(hello("John"), TEXTS))
                     .isInstanceOf(Malformed.class)

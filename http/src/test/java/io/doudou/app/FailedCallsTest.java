@@ -42,10 +42,10 @@ class FailedCallsTest {
             application.serve(Routes.of("shopsvc", FailedCallsTest.class).route(route));
             application.start();
             var request = HttpRequest.newBuilder(URI.create(application.address() + "/buy"));
-            var answer = caller.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            var response = caller.send(request.build(), HttpResponse.BodyHandlers.ofString());
 
-            assertThat(answer.statusCode()).isEqualTo(503);
-            var id = answer.headers().firstValue("X-Request-ID").orElseThrow();
+            assertThat(response.statusCode()).isEqualTo(503);
+            var id = response.headers().firstValue("X-Request-ID").orElseThrow();
             assertThat(log.with(id))
                     .singleElement()
                     .asString()

@@ -48,11 +48,11 @@ class ForwardProxyTest {
 
     private static final String CLOSED = URI.create(REFUSING.address()).getAuthority();
 
-    private final BlockingQueue<RawNode.Heard> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<RawNode.ReceivedRequest> received = new LinkedBlockingQueue<>();
 
     /** A proxy that responds itself instead of forwarding. */
-    private RawNode answering() throws IOException {
-        return RawNode.saying(RawNode.ok("\"by proxy\""), heard::add);
+    private RawNode respondingProxy() throws IOException {
+        return RawNode.responding(RawNode.ok("\"by proxy\""), received::add);
     }
 
     private static Application caller(String address, Map<String, String> more) {
@@ -70,14 +70,14 @@ class ForwardProxyTest {
     }
 
     @Test
-    void aPlainCallNamesItsWholeAddressToTheProxy() throws Exception {
-        try (var proxy = answering();
+    void aPlainCallSendsAnAbsoluteUrlToTheProxy() throws Exception {
+        try (var proxy = respondingProxy();
                 var caller =
                         caller(
                                 "http://" + OUTSIDE + "/api",
                                 Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
             assertThat(name(caller)).isEqualTo("by proxy");
-            var request = heard.take();
+            var request = received.take();
             assertThat(request.requestLine())
                     .isEqualTo("GET http://outside.example/api/name HTTP/1.1");
             assertThat(request.header("Host")).isEqualTo(OUTSIDE);
@@ -87,7 +87,7 @@ class ForwardProxyTest {
 
     @Test
     void noPlainCallIsLostWhenTheProxyClosesAfterEachResponseWithoutSayingSo() throws Exception {
-        try (var proxy = RawNode.sayingOnce(RawNode.ok("\"by proxy\""));
+        try (var proxy = RawNode.respondingOnce(RawNode.ok("\"by proxy\""));
                 var caller =
                         caller("http://" + OUTSIDE, Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
             var client = caller.client("outsidesvc");
@@ -100,16 +100,16 @@ class ForwardProxyTest {
     }
 
     @Test
-    void theSystemPropertiesOfJavaCount() throws Exception {
-        try (var proxy = answering()) {
+    void javaProxySystemPropertiesApply() throws Exception {
+        try (var proxy = respondingProxy()) {
             var address = URI.create(proxy.address());
             System.setProperty("http.proxyHost", address.getHost());
             System.setProperty("http.proxyPort", "" + address.getPort());
             try (var caller = caller("http://" + OUTSIDE, Map.of());
-                    var near = caller(REFUSING.address(), Map.of());
+                    var loopback = caller(REFUSING.address(), Map.of());
                     var without = caller(REFUSING.address(), Map.of("GDD_CLIENT_PROXY", "none"))) {
                 assertThat(name(caller)).isEqualTo("by proxy");
-                assertThatThrownBy(() -> name(near)).isInstanceOf(Unreachable.class);
+                assertThatThrownBy(() -> name(loopback)).isInstanceOf(Unreachable.class);
                 assertThatThrownBy(() -> name(without)).isInstanceOf(Unreachable.class);
             } finally {
                 System.clearProperty("http.proxyHost");
@@ -120,21 +120,21 @@ class ForwardProxyTest {
 
     @Test
     void hostsOfTheOwnNetworkAreCalledDirectly() throws Exception {
-        try (var proxy = answering();
-                var node = RawNode.saying(RawNode.ok("\"direct\""));
+        try (var proxy = respondingProxy();
+                var node = RawNode.responding(RawNode.ok("\"direct\""));
                 var caller = caller(node.address(), Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
             assertThat(name(caller)).isEqualTo("direct");
         }
     }
 
     @Test
-    void aSecureCallPassesThroughTheProxyUnseen(@TempDir Path folder) throws Exception {
+    void anHttpsCallIsTunnelledThroughTheProxy(@TempDir Path folder) throws Exception {
         var keys = NodeKeys.make(folder, "dns:" + OUTSIDE);
         var certificate = keys.certificate().toString();
 
         var route = Route.of("GetName", "GET", "/name", request -> Response.json(TEXT, "secret"));
         var routes = Routes.of("outsidesvc", ForwardProxyTest.class).route(route);
-        try (var server = Local.application(keys.serving()).serve(routes).start();
+        try (var server = Local.application(keys.serverEnvironment()).serve(routes).start();
                 var proxy = tunnelling(URI.create(server.address()).getPort());
                 var caller =
                         caller(
@@ -145,7 +145,7 @@ class ForwardProxyTest {
                                         "GDD_CLIENT_TRUST",
                                         certificate))) {
             assertThat(name(caller)).isEqualTo("secret");
-            assertThat(heard.take().head())
+            assertThat(received.take().headerLines())
                     .isEqualTo(
                             List.of(
                                     "CONNECT outside.example:443 HTTP/1.1",
@@ -155,12 +155,12 @@ class ForwardProxyTest {
     }
 
     @Test
-    void aCallInTheProtocolOfGoMicroNamesItsWholeAddressToTheProxy() throws Exception {
-        try (var proxy = answering();
-                var caller = caller("mucp://" + CLOSED, throughAlways(proxy, ""))) {
+    void aGoMicroCallSendsAnAbsoluteUrlToTheProxy() throws Exception {
+        try (var proxy = respondingProxy();
+                var caller = caller("mucp://" + CLOSED, alwaysProxied(proxy, ""))) {
             var call = Call.of("GetName", "GET", "/name").procedure("Names.Get", Passing.NAMED);
             assertThat(caller.client("outsidesvc").json(call, TEXT)).isEqualTo("by proxy");
-            var request = heard.take();
+            var request = received.take();
             assertThat(request.requestLine()).isEqualTo("POST http://" + CLOSED + "/ HTTP/1.1");
             assertThat(request.header("Micro-Endpoint")).isEqualTo("Names.Get");
             assertThat(request.header("Proxy-Authorization")).isEqualTo("Basic YWRhOnMzY3JldA==");
@@ -172,7 +172,7 @@ class ForwardProxyTest {
     void aStreamInTheProtocolOfGoMicroPassesThroughTheProxy(String scheme) throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
-        var served = scheme.equals("mucp") ? Map.<String, String>of() : keys.serving();
+        var served = scheme.equals("mucp") ? Map.<String, String>of() : keys.serverEnvironment();
         var routes =
                 Routes.of("outsidesvc", ForwardProxyTest.class)
                         .route(
@@ -181,22 +181,22 @@ class ForwardProxyTest {
                                         .producing(MediaType.ITEMS));
         try (var server = Local.application(served).serve(routes).start();
                 var proxy = tunnelling(URI.create(server.address()).getPort());
-                var caller = caller(scheme + "://" + CLOSED, throughAlways(proxy, certificate))) {
+                var caller = caller(scheme + "://" + CLOSED, alwaysProxied(proxy, certificate))) {
             var call = Call.of("GetNames", "GET", "/names").procedure("Names.All", Passing.NAMED);
             try (var names = caller.client("outsidesvc").items(call, TEXT)) {
                 assertThat(names.next()).isEqualTo("Ada");
                 assertThat(names.next()).isEqualTo("Grace");
                 assertThat(names.next()).isNull();
             }
-            assertThat(heard.take().requestLine()).isEqualTo("CONNECT " + CLOSED + " HTTP/1.1");
+            assertThat(received.take().requestLine()).isEqualTo("CONNECT " + CLOSED + " HTTP/1.1");
         }
     }
 
     @Test
     void aStreamSaysWhyTheProxyRefusesIt() throws Exception {
         var refusal = "HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n";
-        try (var proxy = RawNode.saying(refusal);
-                var caller = caller("mucp://" + CLOSED, throughAlways(proxy, ""))) {
+        try (var proxy = RawNode.responding(refusal);
+                var caller = caller("mucp://" + CLOSED, alwaysProxied(proxy, ""))) {
             var call = Call.of("GetNames", "GET", "/names").procedure("Names.All", Passing.NAMED);
             assertThatThrownBy(() -> caller.client("outsidesvc").items(call, TEXT))
                     .isInstanceOf(Unreachable.class)
@@ -211,7 +211,7 @@ class ForwardProxyTest {
     }
 
     /** Settings that use the proxy even for loopback addresses. */
-    private static Map<String, String> throughAlways(RawNode proxy, String trusted) {
+    private static Map<String, String> alwaysProxied(RawNode proxy, String trusted) {
         return Map.of(
                 "GDD_CLIENT_PROXY",
                 proxy(proxy),
@@ -225,22 +225,22 @@ class ForwardProxyTest {
     private RawNode tunnelling(int port) throws IOException {
         return new RawNode(
                 connection -> {
-                    heard.add(connection.request());
+                    received.add(connection.request());
                     try (var target = new Socket("127.0.0.1", port)) {
-                        connection.say("HTTP/1.1 200 Connection established\r\n\r\n");
+                        connection.send("HTTP/1.1 200 Connection established\r\n\r\n");
                         Thread.ofVirtual().start(() -> pass(connection, target));
                         connection.in().transferTo(target.getOutputStream());
                     }
                 });
     }
 
-    private static void pass(RawNode.Line connection, Socket target) {
+    private static void pass(RawNode.RawConnection connection, Socket target) {
         try {
             var buffer = new byte[8192];
             for (int n = target.getInputStream().read(buffer);
                     n > 0;
                     n = target.getInputStream().read(buffer)) {
-                connection.say(Arrays.copyOf(buffer, n));
+                connection.send(Arrays.copyOf(buffer, n));
             }
         } catch (IOException ended) {
             // One of the two has closed.
@@ -250,7 +250,7 @@ class ForwardProxyTest {
     @Test
     void aProxyThatRefusesIsNamedWithItsReason() throws Exception {
         var refusal = "HTTP/1.1 407 Proxy Authentication Required\r\nContent-Length: 0\r\n\r\n";
-        try (var proxy = RawNode.saying(refusal);
+        try (var proxy = RawNode.responding(refusal);
                 var caller =
                         caller("https://" + OUTSIDE, Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
             assertThatThrownBy(() -> name(caller))

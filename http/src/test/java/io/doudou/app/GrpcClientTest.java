@@ -65,10 +65,10 @@ class GrpcClientTest {
     }
 
     @Test
-    void aNodeWhoseMetadataSayGrpcIsCalledSo() {
+    void aNodeWithGrpcMetadataIsCalledOverGrpc() {
         var backbone = opened.add(Backbone.inMemory());
-        var said = Map.of("protocol", "grpc", "transport", "grpc", "server", "grpc");
-        var node = new Node("greeter-1", serving(Map.of()).address(), said);
+        var metadata = Map.of("protocol", "grpc", "transport", "grpc", "server", "grpc");
+        var node = new Node("greeter-1", serving(Map.of()).address(), metadata);
         backbone.registry()
                 .register(new Service("greeter", "latest", Map.of(), List.of(), List.of(node)));
         var caller = opened.add(Application.with(Local.settings(Map.of()), backbone));
@@ -76,7 +76,7 @@ class GrpcClientTest {
     }
 
     @Test
-    void aNodeWithTheTransportGrpcIsCalledSoWhateverItsRootPath() {
+    void theGrpcTransportIgnoresTheRootPath() {
         var settings = Map.of("GDD_TRANSPORT", "grpc", "GDD_ROUTE_ROOT_PATH", "/api");
         var protocols = new LinkedBlockingQueue<Request.Protocol>();
         var application =
@@ -94,18 +94,18 @@ class GrpcClientTest {
     }
 
     @Test
-    void aSecureNodeIsCalledInTheHttp2ThatItAgreesTo() throws Exception {
+    void aTlsNodeIsCalledOverNegotiatedHttp2() throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
 
-        var address = overGrpc(serving(keys.serving()).address());
+        var address = overGrpc(serving(keys.serverEnvironment()).address());
         assertThat(address).startsWith("grpcs://");
         var client = clientOf(address, Map.of("GDD_CLIENT_TRUST", certificate));
         assertThat(GrpcGreeter.hello(client, "John")).isEqualTo("John");
     }
 
     @Test
-    void aSecureNodeThatAgreesToNoHttp2IsNotReached() throws Exception {
+    void aTlsNodeWithoutHttp2IsUnreachable() throws Exception {
         var keys = NodeKeys.local();
         var sockets = keys.context().getServerSocketFactory();
         var server = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());

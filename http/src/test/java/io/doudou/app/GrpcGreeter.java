@@ -36,11 +36,11 @@ final class GrpcGreeter {
 
     static Routes routes() {
         return Routes.of("greeter", GrpcGreeter.class)
-                .route(Procedures.unary("Greeter.Hello", GrpcGreeter::answer))
+                .route(Procedures.unary("Greeter.Hello", GrpcGreeter::handleHello))
                 .shaped(() -> SHAPES);
     }
 
-    private static Response answer(Request request) {
+    private static Response handleHello(Request request) {
         var name = Procedures.body(request, "request", TEXTS).getOrDefault("name", "");
         return switch (name) {
             case "nobody" -> throw REFUSAL;

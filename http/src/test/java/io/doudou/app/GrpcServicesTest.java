@@ -92,15 +92,15 @@ class GrpcServicesTest {
     }
 
     /** A custom error body. */
-    private record Told(String message) implements ErrorBody {
+    private record CustomError(String message) implements ErrorBody {
 
-        static final ErrorForm<Told> FORM =
+        static final ErrorForm<CustomError> FORM =
                 ErrorForm.of(
                         "application/json",
                         JsonCodec.of(
-                                in -> new Told(in.string()),
-                                (out, told) -> out.value(told.message)),
-                        (fault, path) -> new Told(fault.detail()));
+                                in -> new CustomError(in.string()),
+                                (out, error) -> out.value(error.message)),
+                        (fault, path) -> new CustomError(fault.detail()));
 
         @Override
         public Fault fault(int status) {
@@ -110,7 +110,7 @@ class GrpcServicesTest {
 
     @Test
     void aCustomErrorFormatAppliesToHttpOnly() {
-        var routes = GrpcGreeter.routes().errors(Told.FORM);
+        var routes = GrpcGreeter.routes().errors(CustomError.FORM);
         var client = clientOf("grpc.health.v1", Map.of(), routes);
         assertThatThrownBy(() -> client.json(health("Check", "Nobody"), TEXTS))
                 .isEqualTo(new Fault(404, "service.unknown", "There is no service Nobody."));
@@ -127,30 +127,30 @@ class GrpcServicesTest {
         }
     }
 
-    private static List<String> answers(ServiceClient client, List<Map<String, String>> questions) {
+    private static List<String> reflect(ServiceClient client, List<Map<String, String>> requests) {
         var call =
                 Procedures.call("ServerReflection.ServerReflectionInfo", REFLECTION)
-                        .items("questions", TEXTS, Source.of(questions));
+                        .items("questions", TEXTS, Source.of(requests));
         var all = new ArrayList<String>();
-        try (var answers = client.items(call, TEXTS)) {
-            for (var answer : answers) {
-                var said = new StringBuilder();
+        try (var responses = client.items(call, TEXTS)) {
+            for (var response : responses) {
+                var text = new StringBuilder();
                 for (var part : List.of("files", "services", "error")) {
-                    var bytes = Base64.getDecoder().decode(answer.getOrDefault(part, ""));
-                    said.append(new String(bytes, StandardCharsets.ISO_8859_1));
+                    var bytes = Base64.getDecoder().decode(response.getOrDefault(part, ""));
+                    text.append(new String(bytes, StandardCharsets.ISO_8859_1));
                 }
-                all.add(said.toString());
+                all.add(text.toString());
             }
         }
         return all;
     }
 
     @Test
-    void eachQuestionIsAnsweredInItsTurn() {
+    void reflectionRequestsAreAnsweredInOrder() {
         for (var version : List.of("v1", "v1alpha")) {
             var client = clientOf("grpc.reflection." + version, Map.of());
-            var answers =
-                    answers(
+            var responses =
+                    reflect(
                             client,
                             List.of(
                                     Map.of("list", ""),
@@ -160,21 +160,21 @@ class GrpcServicesTest {
                                     Map.of("file", "greeter.proto"),
                                     Map.of("file", "../greeter.proto"),
                                     Map.of()));
-            assertThat(answers).hasSize(7);
-            assertThat(answers.get(0)).contains("greeter.Greeter", "grpc.health.v1.Health");
-            assertThat(answers.get(1)).contains("proto3", "Greeter", "Hello");
-            assertThat(answers.get(2)).isEqualTo(answers.get(1));
-            assertThat(answers.get(3)).endsWith("greeter.Nothing");
-            assertThat(answers.get(4)).isEqualTo(answers.get(1));
-            assertThat(answers.get(5)).endsWith("../greeter.proto");
-            assertThat(answers.get(6)).endsWith("Nothing was asked.");
+            assertThat(responses).hasSize(7);
+            assertThat(responses.get(0)).contains("greeter.Greeter", "grpc.health.v1.Health");
+            assertThat(responses.get(1)).contains("proto3", "Greeter", "Hello");
+            assertThat(responses.get(2)).isEqualTo(responses.get(1));
+            assertThat(responses.get(3)).endsWith("greeter.Nothing");
+            assertThat(responses.get(4)).isEqualTo(responses.get(1));
+            assertThat(responses.get(5)).endsWith("../greeter.proto");
+            assertThat(responses.get(6)).endsWith("Nothing was asked.");
         }
     }
 
     @Test
     void reflectionCanBeDisabled() {
         var client = clientOf("grpc.reflection.v1", Map.of("GDD_GRPC_REFLECTION", "false"));
-        assertThatThrownBy(() -> answers(client, List.of(Map.of("list", ""))))
+        assertThatThrownBy(() -> reflect(client, List.of(Map.of("list", ""))))
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(501));
     }

@@ -52,8 +52,8 @@ class GrpcStreamsTest {
 
     private static final String LONG = "x".repeat(10_000);
 
-    private final AtomicInteger made = new AtomicInteger();
-    private final CountDownLatch left = new CountDownLatch(1);
+    private final AtomicInteger produced = new AtomicInteger();
+    private final CountDownLatch handlerEnded = new CountDownLatch(1);
     private Application service;
     private Application caller;
     private ServiceClient talks;
@@ -111,7 +111,7 @@ class GrpcStreamsTest {
                             try {
                                 putForEver(sink);
                             } finally {
-                                left.countDown();
+                                handlerEnded.countDown();
                             }
                         });
         return Response.items(request, TEXTS, words);
@@ -120,7 +120,7 @@ class GrpcStreamsTest {
     private void putForEver(Source.Sink<Map<String, String>> sink) throws InterruptedException {
         while (true) {
             sink.put(word(LONG));
-            made.incrementAndGet();
+            produced.incrementAndGet();
         }
     }
 
@@ -137,7 +137,7 @@ class GrpcStreamsTest {
 
     private Response echo(Request request) {
         var words = Input.of(request).items("words", TEXTS);
-        Source<Map<String, String>> answers =
+        Source<Map<String, String>> responses =
                 Source.from(
                         sink -> {
                             try {
@@ -145,10 +145,10 @@ class GrpcStreamsTest {
                                     sink.put(word);
                                 }
                             } finally {
-                                left.countDown();
+                                handlerEnded.countDown();
                             }
                         });
-        return Response.items(request, TEXTS, answers);
+        return Response.items(request, TEXTS, responses);
     }
 
     private static Call call(String name) {
@@ -168,7 +168,7 @@ class GrpcStreamsTest {
     }
 
     @Test
-    void aMethodGivesAStream() {
+    void serverStreamingWorks() {
         try (var numbers = talks.items(call("Count", "1000"), TEXTS)) {
             for (int i = 1; i <= 1000; i++) {
                 assertThat(numbers.next()).isEqualTo(word("" + i));
@@ -181,29 +181,29 @@ class GrpcStreamsTest {
     }
 
     @Test
-    void aMethodTakesAStream() {
-        var answer = talks.json(call("Join", words(MANY, LONG)), TEXTS);
-        assertThat(answer).isEqualTo(word(LONG.repeat(MANY)));
+    void clientStreamingWorks() {
+        var response = talks.json(call("Join", words(MANY, LONG)), TEXTS);
+        assertThat(response).isEqualTo(word(LONG.repeat(MANY)));
         assertThat(talks.json(call("Join", words(0, "")), TEXTS)).isEqualTo(word(""));
     }
 
     @Test
-    void aMethodTakesAndGivesStreamsAtTheSameTime() {
-        var said = new LinkedBlockingQueue<String>();
+    void bidirectionalStreamingWorks() {
+        var toSend = new LinkedBlockingQueue<String>();
         Source<Map<String, String>> words =
                 Source.from(
                         sink -> {
-                            for (var next = said.take(); !next.isEmpty(); next = said.take()) {
+                            for (var next = toSend.take(); !next.isEmpty(); next = toSend.take()) {
                                 sink.put(word(next));
                             }
                         });
-        try (var answers = talks.items(call("Echo", words), TEXTS)) {
+        try (var responses = talks.items(call("Echo", words), TEXTS)) {
             for (var each : List.of("a", "line\nbreak", "é", LONG)) {
-                said.add(each);
-                assertThat(answers.next()).isEqualTo(word(each));
+                toSend.add(each);
+                assertThat(responses.next()).isEqualTo(word(each));
             }
-            said.add("");
-            assertThat(answers.next()).isNull();
+            toSend.add("");
+            assertThat(responses.next()).isNull();
         }
     }
 
@@ -226,7 +226,7 @@ class GrpcStreamsTest {
     }
 
     @Test
-    void aMethodThatWantsNoMoreOfAStreamSaysSoWhileItIsSent() {
+    void aFaultArrivesWhileTheClientIsStillSending() {
         var endless =
                 Source.<Map<String, String>>from(
                         sink -> {
@@ -244,19 +244,19 @@ class GrpcStreamsTest {
     void aSlowReaderSlowsTheSenderAndClosingEndsTheStream() throws Exception {
         try (var words = talks.items(call("Flood", ""), TEXTS)) {
             assertThat(words.next()).isEqualTo(word(LONG));
-            expectStandstill();
+            expectStalled();
         }
-        left.await();
+        handlerEnded.await();
         expectAnotherCall();
     }
 
     @Test
     void aSenderIsSlowedByAReceiverThatDoesNotRead() throws Exception {
-        try (var answers = talks.items(call("Echo", Source.from(this::putForEver)), TEXTS)) {
-            assertThat(answers.next()).isEqualTo(word(LONG));
-            expectStandstill();
+        try (var responses = talks.items(call("Echo", Source.from(this::putForEver)), TEXTS)) {
+            assertThat(responses.next()).isEqualTo(word(LONG));
+            expectStalled();
         }
-        left.await();
+        handlerEnded.await();
     }
 
     @Test
@@ -266,7 +266,7 @@ class GrpcStreamsTest {
         while (!CallScope.NONE.within(limit, Ticker.system()).call(this::beginsAndIsEnded)) {
             limit = limit.multipliedBy(2);
         }
-        left.await();
+        handlerEnded.await();
     }
 
     /**
@@ -279,9 +279,9 @@ class GrpcStreamsTest {
                             sink.put(word("a"));
                             new CountDownLatch(1).await();
                         });
-        try (var answers = talks.items(call("Echo", silent), TEXTS)) {
-            assertThat(answers.next()).isEqualTo(word("a"));
-            assertThatThrownBy(answers::next).isInstanceOf(ServiceException.class);
+        try (var responses = talks.items(call("Echo", silent), TEXTS)) {
+            assertThat(responses.next()).isEqualTo(word("a"));
+            assertThatThrownBy(responses::next).isInstanceOf(ServiceException.class);
             return true;
         } catch (ServiceException early) {
             var remaining = CallScope.current().remaining(Ticker.system()).orElseThrow();
@@ -291,11 +291,11 @@ class GrpcStreamsTest {
     }
 
     /** Checks that an unread stream stalls its producer, but not other calls on the connection. */
-    private void expectStandstill() {
+    private void expectStalled() {
         for (int i = 0; i < 500; i++) {
             expectAnotherCall();
         }
-        assertThat(made.get()).isBetween(1, MANY);
+        assertThat(produced.get()).isBetween(1, MANY);
     }
 
     private void expectAnotherCall() {

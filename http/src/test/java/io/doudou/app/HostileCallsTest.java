@@ -72,13 +72,13 @@ class HostileCallsTest {
         return Response.items(request, TEXT, Input.of(request).items("texts", TEXT));
     }
 
-    private static String call(String type, String fields, String body) {
+    private static String call(String type, String headers, String body) {
         return "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: "
                 + type
                 + "\r\nContent-Length: "
                 + body.getBytes(StandardCharsets.UTF_8).length
                 + "\r\n"
-                + fields
+                + headers
                 + "\r\n"
                 + body;
     }
@@ -88,7 +88,7 @@ class HostileCallsTest {
     }
 
     /** Everything that the server sends in response to these bytes until it closes. */
-    private static String said(String bytes) throws IOException {
+    private static String exchange(String bytes) throws IOException {
         try (var socket = new Socket("127.0.0.1", URI.create(service.address()).getPort())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
@@ -111,14 +111,17 @@ class HostileCallsTest {
                 "{}{}"
             })
     void jsonThatIsBrokenIsAnErrorAndTheConnectionGoesOn(String body) throws IOException {
-        var said = said(hello(body) + GOOD);
-        assertThat(said).contains("Micro-Error: ").contains("\"code\":400").contains("\"John\"");
+        var response = exchange(hello(body) + GOOD);
+        assertThat(response)
+                .contains("Micro-Error: ")
+                .contains("\"code\":400")
+                .contains("\"John\"");
     }
 
     @Test
     void jsonThatIsDeeplyNestedIsAnError() throws IOException {
-        var said = said(hello("[".repeat(50_000)) + GOOD);
-        assertThat(said).contains("\"code\":400").contains("\"John\"");
+        var response = exchange(hello("[".repeat(50_000)) + GOOD);
+        assertThat(response).contains("\"code\":400").contains("\"John\"");
     }
 
     @ParameterizedTest
@@ -133,8 +136,8 @@ class HostileCallsTest {
                 ""
             })
     void anInvalidEnvelopeIsAnError(String body) throws IOException {
-        var said = said(call("application/json-rpc", "", body) + GOOD);
-        assertThat(said).contains("\"error\":\"").contains("\"John\"");
+        var response = exchange(call("application/json-rpc", "", body) + GOOD);
+        assertThat(response).contains("\"error\":\"").contains("\"John\"");
     }
 
     @ParameterizedTest
@@ -147,8 +150,8 @@ class HostileCallsTest {
         "x"
     })
     void aContentTypeThatIsUnknownIsAnError(String type) throws IOException {
-        var said = said(call(type, "Micro-Endpoint: Greeter.Hello\r\n", "\"John\"") + GOOD);
-        assertThat(said).contains("unsupported Content-Type").contains("\"John\"");
+        var response = exchange(call(type, "Micro-Endpoint: Greeter.Hello\r\n", "\"John\"") + GOOD);
+        assertThat(response).contains("unsupported Content-Type").contains("\"John\"");
     }
 
     @ParameterizedTest
@@ -161,30 +164,31 @@ class HostileCallsTest {
                 "Micro-Service: greeter\r\n",
                 "Micro-Endpoint: Greeter.Hello.Hello\r\n"
             })
-    void anInvalidEndpointIsAnError(String fields) throws IOException {
-        var said = said(call("application/json", fields, "\"Ann\"") + GOOD);
-        assertThat(said).contains("rpc: ").contains("\"John\"");
+    void anInvalidEndpointIsAnError(String headers) throws IOException {
+        var response = exchange(call("application/json", headers, "\"Ann\"") + GOOD);
+        assertThat(response).contains("rpc: ").contains("\"John\"");
     }
 
     @Test
     void hugeHeadersAreRefused() throws IOException {
-        assertThat(said(call("application/json", "X: " + "x".repeat(20_000) + "\r\n", "")))
+        assertThat(exchange(call("application/json", "X: " + "x".repeat(20_000) + "\r\n", "")))
                 .contains(" 431 ");
-        assertThat(said(call("application/json", "X: x\r\n".repeat(200), ""))).contains(" 431 ");
-        assertThat(said(GOOD)).contains("\"John\"");
+        assertThat(exchange(call("application/json", "X: x\r\n".repeat(200), "")))
+                .contains(" 431 ");
+        assertThat(exchange(GOOD)).contains("\"John\"");
     }
 
     @Test
     void aBodyThatIsHugeIsRefused() throws IOException {
         // The server keeps the connection where the whole body has arrived before it refuses.
         var last = "Micro-Endpoint: Greeter.Hello\r\nConnection: close\r\n";
-        assertThat(said(call("application/json", last, "x".repeat(200_000)))).contains(" 413 ");
-        assertThat(said(GOOD)).contains("\"John\"");
+        assertThat(exchange(call("application/json", last, "x".repeat(200_000)))).contains(" 413 ");
+        assertThat(exchange(GOOD)).contains("\"John\"");
     }
 
     @DisplayName("calls and streams with spoiled bytes, of which nothing is left")
     @Test
-    void whateverIsSentTheNextCallerIsServedAndNothingIsKept() throws IOException {
+    void mutatedRequestsNeitherBreakTheServerNorLeakMemory() throws IOException {
         var stream = "Micro-Endpoint: Greeter.Chat\r\nMicro-Stream: 7\r\n";
         var samples =
                 List.of(
@@ -197,14 +201,14 @@ class HostileCallsTest {
                                 + call("application/json", stream, "\"Ann\"")
                                 + call("application/json", stream + "Micro-Error: EOS\r\n", ""));
         var random = new Random(SEED);
-        spoil(samples, random, MUTATIONS / 10);
+        sendMutated(samples, random, MUTATIONS / 10);
         var before = UsedMemory.heap();
-        spoil(samples, random, MUTATIONS);
+        sendMutated(samples, random, MUTATIONS);
         assertThat(UsedMemory.heap()).isLessThan(before + HEAP_BYTES_MORE_MAX);
-        assertThat(said(GOOD)).contains("\"John\"");
+        assertThat(exchange(GOOD)).contains("\"John\"");
     }
 
-    private static void spoil(List<String> samples, Random random, int count) {
+    private static void sendMutated(List<String> samples, Random random, int count) {
         for (int i = 0; i < count; i++) {
             var bytes = new StringBuilder(samples.get(random.nextInt(samples.size())));
             for (int j = random.nextInt(4); j >= 0; j--) {

@@ -33,7 +33,7 @@ class HostileGrpcNodeTest {
             "1f8b08000000000002036360606060e362f1cacfc80300c49840ec0b000000";
 
     /** The response of the node: the bytes of its body, and its trailers. */
-    private record Reply(String hex, String... fields) {}
+    private record Reply(String hex, String... trailers) {}
 
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private RawNode node;
@@ -41,7 +41,7 @@ class HostileGrpcNodeTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = new RawNode(this::converse);
+        node = new RawNode(this::serve);
         var address = node.address().replace("http://", "grpc://");
         var settings =
                 Map.of(
@@ -57,35 +57,36 @@ class HostileGrpcNodeTest {
         node.close();
     }
 
-    private void converse(RawNode.Line line) throws IOException {
-        line.in().readNBytes(RawHttp2.PREFACE.length());
-        line.say(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
+    private void serve(RawNode.RawConnection connection) throws IOException {
+        connection.in().readNBytes(RawHttp2.PREFACE.length());
+        connection.send(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
         while (true) {
-            var frame = Frame.read(line.in());
+            var frame = Frame.read(connection.in());
             if (frame.type() == RawHttp2.SETTINGS && frame.flags() != RawHttp2.ACK) {
-                line.say(new Frame(RawHttp2.SETTINGS, RawHttp2.ACK, 0, new byte[0]).bytes());
+                connection.send(new Frame(RawHttp2.SETTINGS, RawHttp2.ACK, 0, new byte[0]).bytes());
             } else if (frame.type() == RawHttp2.DATA
                     && (frame.flags() & RawHttp2.END_STREAM) != 0) {
-                answer(line, frame.stream(), replies.remove());
+                respond(connection, frame.stream(), replies.remove());
             }
         }
     }
 
     /** Status 200 is entry 8 of HPACK's static table (RFC 7541, appendix A). */
-    private static void answer(RawNode.Line line, int stream, Reply reply) throws IOException {
-        var head =
+    private static void respond(RawNode.RawConnection connection, int stream, Reply reply)
+            throws IOException {
+        var headers =
                 reply.hex.equals(JOHN_IN_GZIP)
                         ? RawHttp2.literals(":status", "200", "content-encoding", "gzip")
                         : new byte[] {(byte) 0x88};
-        line.say(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head).bytes());
+        connection.send(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, headers).bytes());
         var body = HexFormat.of().parseHex(reply.hex.replace(" ", ""));
-        var isAll = reply.fields.length == 0;
-        var flags = isAll ? RawHttp2.END_STREAM : 0;
-        line.say(new Frame(RawHttp2.DATA, flags, stream, body).bytes());
-        if (!isAll) {
+        var hasNoTrailers = reply.trailers.length == 0;
+        var flags = hasNoTrailers ? RawHttp2.END_STREAM : 0;
+        connection.send(new Frame(RawHttp2.DATA, flags, stream, body).bytes());
+        if (!hasNoTrailers) {
             var end = RawHttp2.END_HEADERS | RawHttp2.END_STREAM;
-            line.say(
-                    new Frame(RawHttp2.HEADERS, end, stream, RawHttp2.literals(reply.fields))
+            connection.send(
+                    new Frame(RawHttp2.HEADERS, end, stream, RawHttp2.literals(reply.trailers))
                             .bytes());
         }
     }
@@ -110,14 +111,14 @@ class HostileGrpcNodeTest {
         "00 ffffffff 0a044a6f686e",
         "00 00000006 0a044a6f686e 00 00000006 0a044a6f686e"
     })
-    void aFrameWhoseLengthLiesIsMalformed(String body) {
+    void aFrameWithAWrongLengthIsMalformed(String body) {
         expectMalformed(new Reply(body, "grpc-status", "0"), "message");
     }
 
     @Test
     void aCompressedMessageIsMalformed() {
-        var packed = JOHN.replaceFirst("00", "01");
-        expectMalformed(new Reply(packed, "grpc-status", "0"), "but grpc-encoding is not gzip");
+        var compressed = JOHN.replaceFirst("00", "01");
+        expectMalformed(new Reply(compressed, "grpc-status", "0"), "but grpc-encoding is not gzip");
     }
 
     @Test

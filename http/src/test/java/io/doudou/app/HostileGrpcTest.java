@@ -110,12 +110,12 @@ class HostileGrpcTest {
     /** Expects the status in the trailers, as a literal because HPACK has not indexed it yet. */
     private void expectStatus(int code) throws IOException {
         var text = Integer.toString(code);
-        var field = "grpc-status" + (char) text.length() + text;
+        var trailer = "grpc-status" + (char) text.length() + text;
         var headers = client.next(RawHttp2.HEADERS);
         while ((headers.flags() & RawHttp2.END_STREAM) == 0) {
             headers = client.next(RawHttp2.HEADERS);
         }
-        assertThat(headers.text()).contains(field);
+        assertThat(headers.text()).contains(trailer);
     }
 
     @Test
@@ -188,9 +188,9 @@ class HostileGrpcTest {
 
     @Test
     void tooManyHeadersAreRefused() throws IOException {
-        var fields = new String[500];
-        Arrays.fill(fields, "x");
-        open("/Greeter/Hello", 0, fields);
+        var headers = new String[500];
+        Arrays.fill(headers, "x");
+        open("/Greeter/Hello", 0, headers);
         assertThat(client.next(RawHttp2.HEADERS).text()).contains("431");
     }
 
@@ -210,7 +210,7 @@ class HostileGrpcTest {
         assertThat(headers.text()).contains("grpc-status\00212");
     }
 
-    private static String packed(byte[] message) throws IOException {
+    private static String compressed(byte[] message) throws IOException {
         var out = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(out)) {
             gzip.write(message);
@@ -224,7 +224,7 @@ class HostileGrpcTest {
     void aCompressedMessageIsDecompressed() throws IOException {
         call(
                 "/Greeter/Hello",
-                packed(HexFormat.of().parseHex("0a044a6f686e")),
+                compressed(HexFormat.of().parseHex("0a044a6f686e")),
                 "grpc-encoding",
                 "gzip");
         assertThat(client.next(RawHttp2.DATA).text()).endsWith("John");
@@ -241,7 +241,7 @@ class HostileGrpcTest {
     @ParameterizedTest
     @CsvSource({"Hello", "Chat"})
     void aMessageTooLargeAfterDecompressionIsResourceExhausted(String method) throws IOException {
-        call("/Greeter/" + method, packed(new byte[100_000]), "grpc-encoding", "gzip");
+        call("/Greeter/" + method, compressed(new byte[100_000]), "grpc-encoding", "gzip");
         expectStatus(8);
     }
 

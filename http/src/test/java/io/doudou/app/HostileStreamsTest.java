@@ -29,9 +29,9 @@ class HostileStreamsTest {
             "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n7";
 
     /** Reads all numbers from a node that sends a valid one, then these bytes, and closes. */
-    private static void read(String said) throws IOException {
+    private static void read(String response) throws IOException {
         var call = Call.of("All", "GET", "/all").procedure("Numbers.All", Passing.NAMED);
-        try (var node = RawNode.sayingOnce(GOOD + said);
+        try (var node = RawNode.respondingOnce(GOOD + response);
                 var caller = caller(node.address());
                 var numbers = caller.client("numbers").items(call, INT)) {
             numbers.forEach(number -> {});
@@ -57,9 +57,9 @@ class HostileStreamsTest {
                 "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 1\r\n\r\n8",
                 "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"
             })
-    void anInvalidMessageIsMalformed(String said) {
+    void anInvalidMessageIsMalformed(String response) {
         // A message above the limit must have its bytes before it can be refused.
-        var bytes = said.contains("10001") ? said + "x".repeat(10_001) : said;
+        var bytes = response.contains("10001") ? response + "x".repeat(10_001) : response;
         assertThatThrownBy(() -> read(bytes)).isInstanceOf(Malformed.class);
     }
 
@@ -76,20 +76,22 @@ class HostileStreamsTest {
                 "HTTP/1.1 200 OK\r\nContent-",
                 "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n7"
             })
-    void aStreamWithoutItsEndIsUnknown(String said) {
-        assertThatThrownBy(() -> read(said)).isInstanceOf(Unknown.class);
+    void aStreamWithoutItsEndIsUnknown(String response) {
+        assertThatThrownBy(() -> read(response)).isInstanceOf(Unknown.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{", "\"seven\"", "[[[[[[[["})
     void anInvalidValueIsNamed(String value) {
-        var said = "HTTP/1.1 200 OK\r\nContent-Length: " + value.length() + "\r\n\r\n" + value;
-        assertThatThrownBy(() -> read(said)).isInstanceOf(ServiceException.class);
+        var response = "HTTP/1.1 200 OK\r\nContent-Length: " + value.length() + "\r\n\r\n" + value;
+        assertThatThrownBy(() -> read(response)).isInstanceOf(ServiceException.class);
     }
 
     @Test
     void anErrorThatIsNoJsonIsItsDetail() {
-        var said = "HTTP/1.1 200 OK\r\nMicro-Error: {no\r\nContent-Length: 0\r\n\r\n";
-        assertThatThrownBy(() -> read(said)).isInstanceOf(Fault.class).hasMessageContaining("{no");
+        var response = "HTTP/1.1 200 OK\r\nMicro-Error: {no\r\nContent-Length: 0\r\n\r\n";
+        assertThatThrownBy(() -> read(response))
+                .isInstanceOf(Fault.class)
+                .hasMessageContaining("{no");
     }
 }

@@ -21,19 +21,19 @@ import java.util.concurrent.TimeUnit;
 /** The client reports the right error code to a node that violates HTTP/2. */
 class Http2NodeErrorsTest {
 
-    private final CompletableFuture<Frame> heard = new CompletableFuture<>();
+    private final CompletableFuture<Frame> received = new CompletableFuture<>();
 
     /** Sends an illegal WINDOW_UPDATE of 0 when a request is complete. */
-    private void converse(RawNode.Line line, boolean isOfStream) throws IOException {
-        line.in().readNBytes(RawHttp2.PREFACE.length());
-        line.say(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
-        while (!heard.isDone()) {
-            var frame = Frame.read(line.in());
+    private void serve(RawNode.RawConnection connection, boolean isOfStream) throws IOException {
+        connection.in().readNBytes(RawHttp2.PREFACE.length());
+        connection.send(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
+        while (!received.isDone()) {
+            var frame = Frame.read(connection.in());
             if (frame.type() == RawHttp2.DATA && (frame.flags() & RawHttp2.END_STREAM) != 0) {
                 var stream = isOfStream ? frame.stream() : 0;
-                line.say(new Frame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]).bytes());
+                connection.send(new Frame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]).bytes());
             } else if (frame.type() == RawHttp2.RST_STREAM || frame.type() == RawHttp2.GOAWAY) {
-                heard.complete(frame);
+                received.complete(frame);
             }
         }
     }
@@ -41,7 +41,7 @@ class Http2NodeErrorsTest {
     @ParameterizedTest
     @CsvSource({"true, 3, 0", "false, 7, 4"})
     void theNodeGetsTheErrorCode(boolean isOfStream, int type, int codeAt) throws Exception {
-        try (var node = new RawNode(line -> converse(line, isOfStream));
+        try (var node = new RawNode(connection -> serve(connection, isOfStream));
                 var caller =
                         Local.application(
                                 Map.of(
@@ -51,7 +51,7 @@ class Http2NodeErrorsTest {
                                         "0"))) {
             var client = caller.client("greeter");
             assertThatThrownBy(() -> GrpcGreeter.hello(client, "John")).isInstanceOf(Unknown.class);
-            var frame = heard.get(10, TimeUnit.SECONDS);
+            var frame = received.get(10, TimeUnit.SECONDS);
             assertThat(frame.type()).isEqualTo(type);
             assertThat(ByteBuffer.wrap(frame.payload()).getInt(codeAt))
                     .isEqualTo((int) Http2Error.PROTOCOL_ERROR.code());

@@ -77,7 +77,7 @@ class JobsTest {
     }
 
     @Test
-    void oneNodeOfSeveralDoesAJobAndAnotherOneWhenItHasGone() throws Exception {
+    void aSingleNodeJobMovesToAnotherNodeWhenItsNodeStops() throws Exception {
         var first = application("a").job(job("first", HOURLY).onOneNode()).start();
         try (var _ = application("b").job(job("second", HOURLY).onOneNode()).start()) {
             clock.awaitSleepers(2);
@@ -129,7 +129,7 @@ class JobsTest {
     }
 
     @Test
-    void theManualIsRight() {
+    void theDocumentedExampleWorks() {
         try (var app = application()) {
             // region: jobs
             app.job(Job.of("cleaning", Schedule.every(Duration.ofMinutes(10)), this::clean));

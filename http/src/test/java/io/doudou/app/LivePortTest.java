@@ -42,8 +42,8 @@ class LivePortTest {
     private String address = "";
 
     @BeforeEach
-    void theFirstCodeAnswers() throws Exception {
-        address = answering("one").address();
+    void deployFirstVersion() throws Exception {
+        address = deploy("one").address();
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class LivePortTest {
     @Test
     void newerCodeAnswersOnTheSamePortAndConnection() throws Exception {
         assertThat(get().body()).isEqualTo("one");
-        answering("two");
+        deploy("two");
         assertThat(get().body()).isEqualTo("two");
     }
 
@@ -64,7 +64,7 @@ class LivePortTest {
     void aRequestThatArrivesDuringTheChangeIsAnsweredByTheNewCode() throws Exception {
         live.hold();
         var waiting = send(request().GET().build());
-        answering("two");
+        deploy("two");
         assertThat(waiting.join().body()).isEqualTo("two");
     }
 
@@ -77,7 +77,7 @@ class LivePortTest {
                                 .header("Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString("{}"))
                                 .build());
-        answering("two");
+        deploy("two");
         assertThat(waiting.join().body()).isEqualTo("two got 2 bytes");
     }
 
@@ -87,7 +87,7 @@ class LivePortTest {
             assertThat(connection.get(1, "/").next(RawHttp2.DATA).text()).isEqualTo("one");
             live.hold();
             connection.get(3, "/");
-            answering("two");
+            deploy("two");
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("two");
             assertThat(connection.get(5, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
         }
@@ -97,7 +97,7 @@ class LivePortTest {
     void aStreamOfHttp2ThatRunsIsFinishedByTheCodeItBeganWith() throws Exception {
         var entered = new CountDownLatch(1);
         var leave = new CountDownLatch(1);
-        answering(
+        deploy(
                 request -> {
                     entered.countDown();
                     leave.await();
@@ -106,7 +106,7 @@ class LivePortTest {
         try (var connection = new RawHttp2(URI.create(address).getPort())) {
             connection.get(1, "/");
             entered.await();
-            answering("two");
+            deploy("two");
             assertThat(connection.get(3, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
             leave.countDown();
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("slow");
@@ -130,16 +130,16 @@ class LivePortTest {
         assertThat(waiting.join().statusCode()).isEqualTo(503);
         assertThat(get().body()).contains("Main failed");
         live.hold();
-        answering("two");
+        deploy("two");
         assertThat(get().body()).isEqualTo("two");
     }
 
     @Test
-    void codeIsQuietWhenItsRequestsAreDone() throws Exception {
+    void drainSucceedsWhenRequestsAreDone() throws Exception {
         var entered = new CountDownLatch(1);
         var leave = new CountDownLatch(1);
         var slow =
-                answering(
+                deploy(
                         request -> {
                             entered.countDown();
                             leave.await();
@@ -166,15 +166,15 @@ class LivePortTest {
         return client.sendAsync(request, BodyHandlers.ofString());
     }
 
-    private Listening answering(String text) throws Exception {
-        return answering(request -> RunningServer.text(text + received(request.body())));
+    private Listening deploy(String text) throws Exception {
+        return deploy(request -> RunningServer.text(text + received(request.body())));
     }
 
     private static String received(Body body) {
         return body instanceof Body.Bytes bytes ? " got " + bytes.content().length + " bytes" : "";
     }
 
-    private Listening answering(Handler handler) throws Exception {
+    private Listening deploy(Handler handler) throws Exception {
         var running = new InFlight();
         Function<Route, Filter> counting = route -> running;
         var routes =
@@ -187,6 +187,6 @@ class LivePortTest {
                         Ticker.system(),
                         routes,
                         FilterSettings.of(List.of(counting), List.of()));
-        return live.answer(FREE_PORT, Ticker.system(), parts, running);
+        return live.attach(FREE_PORT, Ticker.system(), parts, running);
     }
 }

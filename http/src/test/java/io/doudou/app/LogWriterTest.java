@@ -106,13 +106,13 @@ class LogWriterTest {
     @Test
     void jsonLinesAreOneObjectEachWhateverTheySay() {
         var trace = Optional.of("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
-        var said = "say \"hi\"\n\u0001 ü \\";
+        var message = "say \"hi\"\n\u0001 ü \\";
         var line =
                 new LogLine(
                         TIME,
                         Level.FINE,
                         "a.B",
-                        said,
+                        message,
                         "",
                         Optional.empty(),
                         new LogCall("id-7", trace, "ada"),
@@ -178,30 +178,30 @@ class LogWriterTest {
     @Test
     void aLineThatCannotBeFormattedIsReplacedByANotice() {
         var writer = writer();
-        writer.publish(event(Level.INFO, "user {0}", new Mute()));
+        writer.publish(event(Level.INFO, "user {0}", new Unprintable()));
         var failure = event(Level.SEVERE, "failed");
-        failure.setThrown(new MuteFailure());
+        failure.setThrown(new UnprintableFailure());
         writer.publish(failure);
         writer.publish(event(Level.INFO, "next"));
         writer.flush();
-        var mute = Mute.class.getName();
+        var className = Unprintable.class.getName();
         assertThat(written().lines().map(line -> line.substring(line.indexOf(": ") + 2)))
                 .containsExactly(
-                        "user [" + mute + ": toString() threw java.lang.StackOverflowError]",
+                        "user [" + className + ": toString() threw java.lang.StackOverflowError]",
                         "failed",
                         "its stack trace cannot be printed, which threw "
                                 + "java.lang.IllegalStateException]",
                         "next");
     }
 
-    private static final class Mute {
+    private static final class Unprintable {
         @Override
         public String toString() {
             throw new StackOverflowError();
         }
     }
 
-    private static final class MuteFailure extends RuntimeException {
+    private static final class UnprintableFailure extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -239,7 +239,7 @@ class LogWriterTest {
         writer.flush();
         assertThat(written().lines().filter(line -> line.endsWith("important")))
                 .hasSize(LogWriter.WARNINGS_WAITING_MAX);
-        assertThat(written()).contains(LogWriter.LEFT_OUT + 7);
+        assertThat(written()).contains(LogWriter.DROPPED_MESSAGE + 7);
     }
 
     @Test
@@ -253,7 +253,8 @@ class LogWriterTest {
         }
         library.permits.release(Integer.MAX_VALUE);
         Eventually.eventually(
-                Duration.ofSeconds(10), () -> library.messages.contains(LogWriter.LEFT_OUT + 5));
+                Duration.ofSeconds(10),
+                () -> library.messages.contains(LogWriter.DROPPED_MESSAGE + 5));
     }
 
     @Test
@@ -308,7 +309,7 @@ class LogWriterTest {
                 throw new IOException(interrupted);
             }
             out.writeBytes(bytes);
-            if (new String(bytes, StandardCharsets.UTF_8).contains(LogWriter.LEFT_OUT)) {
+            if (new String(bytes, StandardCharsets.UTF_8).contains(LogWriter.DROPPED_MESSAGE)) {
                 drained.countDown();
             }
         }
@@ -342,7 +343,7 @@ class LogWriterTest {
                 .startsWith("2026-11-22 09:30:00.500 INFO  UserServiceImpl: kept")
                 .last()
                 .asString()
-                .endsWith(LogWriter.LEFT_OUT + 1);
+                .endsWith(LogWriter.DROPPED_MESSAGE + 1);
     }
 
     @Test
@@ -365,6 +366,6 @@ class LogWriterTest {
         writer.flush();
         writer.publish(event(Level.INFO, "kept"));
         writer.flush();
-        assertThat(written()).contains(": kept\n").contains(LogWriter.LEFT_OUT);
+        assertThat(written()).contains(": kept\n").contains(LogWriter.DROPPED_MESSAGE);
     }
 }

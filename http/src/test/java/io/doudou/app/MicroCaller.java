@@ -33,12 +33,12 @@ final class MicroCaller implements AutoCloseable {
 
     void send(String message) throws IOException {
         var bytes = message.getBytes(StandardCharsets.UTF_8).length;
-        say("Content-Length: " + bytes + "\r\n", message);
+        sendRequest("Content-Length: " + bytes + "\r\n", message);
     }
 
     /** Ends the stream with an EOS message that has an empty chunked body. */
     void end() throws IOException {
-        say("Micro-Error: EOS\r\nTransfer-Encoding: chunked\r\n", "0\r\n\r\n");
+        sendRequest("Micro-Error: EOS\r\nTransfer-Encoding: chunked\r\n", "0\r\n\r\n");
     }
 
     /** As programs of 2016 do, with nothing but a content type. */
@@ -53,7 +53,7 @@ final class MicroCaller implements AutoCloseable {
                         + message);
     }
 
-    private void say(String fields, String content) throws IOException {
+    private void sendRequest(String headers, String content) throws IOException {
         write(
                 "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: "
                         + type
@@ -62,7 +62,7 @@ final class MicroCaller implements AutoCloseable {
                         + "\r\nMicro-Endpoint: "
                         + endpoint
                         + "\r\nMicro-Stream: 7\r\nMicro-Id: 7\r\n"
-                        + fields
+                        + headers
                         + "\r\n"
                         + content);
     }
@@ -73,17 +73,17 @@ final class MicroCaller implements AutoCloseable {
     }
 
     /** The body of the next response, or its error in brackets; empty at the end. */
-    String answer() throws IOException {
+    String readResponse() throws IOException {
         var error = "";
         var length = 0;
-        var isOfStream = false;
+        var hasStreamHeader = false;
         for (var line = line(); !line.isEmpty(); line = line()) {
             error = line.startsWith("Micro-Error: ") ? line.substring(13) : error;
             length = line.startsWith("Content-Length: ") ? number(line) : length;
-            isOfStream |= line.equals("Micro-Stream: 7");
+            hasStreamHeader |= line.equals("Micro-Stream: 7");
         }
         body = new String(in.readNBytes(length), StandardCharsets.UTF_8);
-        assertThat(isOfStream || isBare || length == 0).isTrue();
+        assertThat(hasStreamHeader || isBare || length == 0).isTrue();
         return error.isEmpty() ? body : "[" + error + "]";
     }
 

@@ -26,7 +26,7 @@ class NewNodesTest {
                                     var node =
                                             RawNode.ok("\"node " + nodes.incrementAndGet() + '"');
                                     while (connection.request() != null) {
-                                        connection.say(node);
+                                        connection.send(node);
                                     }
                                 });
                 var caller = caller(balancer)) {

@@ -84,8 +84,8 @@ class OneWriteTest {
     }
 
     private static Socket connected(String address) throws IOException {
-        var place = URI.create(address);
-        return new Socket(place.getHost(), place.getPort());
+        var uri = URI.create(address);
+        return new Socket(uri.getHost(), uri.getPort());
     }
 
     private static String oneRead(InputStream in) throws IOException {

@@ -20,12 +20,12 @@ import java.util.List;
 /** A fat jar often keeps the service file of only one of its jars. */
 class PluginSearchTest {
 
-    private static final List<String> OWN =
+    private static final List<String> BUILT_IN =
             List.of(Shelf.class.getName(), Post.class.getName(), "io.doudou.none.NotThere");
 
     @Test
     void pluginsAreFoundWhoseServiceFileWasLost(@TempDir Path folder) throws IOException {
-        var search = PluginSearch.in(withServices(folder, Pigeon.class.getName()), OWN);
+        var search = PluginSearch.in(withServices(folder, Pigeon.class.getName()), BUILT_IN);
 
         assertThat(search.found()).hasExactlyElementsOfTypes(Pigeon.class, Shelf.class, Post.class);
         assertThat(search.isIncomplete()).isTrue();
@@ -33,7 +33,7 @@ class PluginSearchTest {
 
     @Test
     void aPluginThatAServiceFileNamesIsThereOnce() {
-        var search = PluginSearch.in(getClass().getClassLoader(), OWN);
+        var search = PluginSearch.in(getClass().getClassLoader(), BUILT_IN);
 
         assertThat(search.found())
                 .extracting(Object::getClass)

@@ -44,7 +44,7 @@ class PluginsTest {
                         "GDD_REGISTRY_ADDRESS",
                         "10.0.0.4:7000, " + PluginsUnderTest.ADDRESS);
         try (var app = Application.with(settings).serve(echo("http")).start()) {
-            assertThat(said(app)).isEqualTo("echo over http");
+            assertThat(callEcho(app)).isEqualTo("echo over http");
         }
     }
 
@@ -72,13 +72,13 @@ class PluginsTest {
                         "MICRO_TRANSPORT_ADDRESS",
                         PluginsUnderTest.ADDRESS);
         try (var app = Application.with(settings).serve(echo("pigeon")).start()) {
-            assertThat(said(app)).isEqualTo("echo over pigeon");
+            assertThat(callEcho(app)).isEqualTo("echo over pigeon");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"REGISTRY,shelf", "BROKER,post", "TRANSPORT,pigeon"})
-    void aPluginThatFindsNoSystemEndsTheStart(String kind, String name) {
+    void aPluginThatCannotConnectFailsTheStart(String kind, String name) {
         var settings = settings("GDD_" + kind, name, "GDD_" + kind + "_ADDRESS", "10.0.0.9:7000");
         assertThatThrownBy(() -> Application.with(settings))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -95,9 +95,9 @@ class PluginsTest {
                 "TRANSPORT; there is no transport \"shop\" (GDD_TRANSPORT), only grpc, http,"
                         + " pigeon, websocket"
             })
-    void anUnknownPluginIsRefusedAndTheKnownOnesAreListed(String kind, String sentence) {
+    void anUnknownPluginIsRefusedAndTheKnownOnesAreListed(String kind, String message) {
         var settings = settings("GDD_" + kind, "shop");
-        assertThatThrownBy(() -> Application.with(settings)).hasMessage(sentence);
+        assertThatThrownBy(() -> Application.with(settings)).hasMessage(message);
     }
 
     @Test
@@ -137,18 +137,18 @@ class PluginsTest {
                 .hasMessage("the program's option PORT clashes with the existing option GDD_PORT");
     }
 
-    private static Routes echo(String carrier) {
+    private static Routes echo(String transport) {
         return Routes.of("echosvc", PluginsTest.class)
-                .route(Procedures.unary("Echo.Say", request -> say(request, carrier)));
+                .route(Procedures.unary("Echo.Say", request -> say(request, transport)));
     }
 
     /** A call over a transport other than HTTP has no remote address. */
-    private static Response say(Request request, String carrier) {
+    private static Response say(Request request, String transport) {
         var text = Procedures.body(request, "text", TEXT);
-        return Response.json(TEXT, text + " over " + carrier);
+        return Response.json(TEXT, text + " over " + transport);
     }
 
-    private static String said(Application app) {
+    private static String callEcho(Application app) {
         var call = Procedures.call("Echo.Say").body("text", TEXT, "echo");
         return app.client("echosvc", Selection.ANY).json(call, TEXT);
     }

@@ -197,8 +197,7 @@ class ProgramTest {
     }
 
     @Test
-    void theCommandLineWinsOverTheEnvironmentOverTheFileOfTheEnvironmentOverTheFile()
-            throws Exception {
+    void precedenceIsCommandLineThenEnvironmentThenProfileFileThenEnvFile() throws Exception {
         Files.writeString(
                 folder.resolve(".env"),
                 "GDD_ROUTE_ROOT_PATH=/file\n"
@@ -233,11 +232,11 @@ class ProgramTest {
 
     @Test
     void databaseLibrariesLogOnlyProblems() throws Exception {
-        var usual = programs.start(Talkative.class, Map.of(), "--port", "0");
-        assertThat(usual.inputReader().readLine()).contains("no connection left");
-        var curious =
+        var defaultLevel = programs.start(Talkative.class, Map.of(), "--port", "0");
+        assertThat(defaultLevel.inputReader().readLine()).contains("no connection left");
+        var debugLevel =
                 programs.start(Talkative.class, Map.of(), "--port", "0", "--log-level", "debug");
-        assertThat(curious.inputReader().lines().anyMatch(line -> line.contains("Starting...")))
+        assertThat(debugLevel.inputReader().lines().anyMatch(line -> line.contains("Starting...")))
                 .isTrue();
     }
 
@@ -290,7 +289,7 @@ class ProgramTest {
     }
 
     @Test
-    void aClusterThatAnotherSettingHindersIsAWarning() throws Exception {
+    void microModeWithAnotherRegistryLogsAWarning() throws Exception {
         Files.writeString(folder.resolve(".env"), "GDD_REGISTRY=memory");
         var process = start(Map.of("GDD_LOG_FORMAT", "json"), "--port", "0", "--mode", "micro");
         assertThat(process.inputReader().readLine())

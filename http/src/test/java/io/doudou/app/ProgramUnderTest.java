@@ -28,7 +28,12 @@ final class ProgramUnderTest {
                 Routes.of("slowsvc", ProgramUnderTest.class)
                         .route(Route.of("GetSlow", "GET", "/slow", request -> slow(entered, word)))
                         .route(Route.of("GetStuck", "GET", "/stuck", request -> stuck(entered)))
-                        .route(Route.of("GetEntered", "GET", "/entered", request -> told(entered)));
+                        .route(
+                                Route.of(
+                                        "GetEntered",
+                                        "GET",
+                                        "/entered",
+                                        request -> awaitEntered(entered)));
         app.serve(routes).run();
     }
 
@@ -44,7 +49,7 @@ final class ProgramUnderTest {
         return Response.noContent();
     }
 
-    private static Response told(CountDownLatch entered) throws InterruptedException {
+    private static Response awaitEntered(CountDownLatch entered) throws InterruptedException {
         entered.await();
         return Response.json(TEXT, "entered");
     }

@@ -40,18 +40,18 @@ final class RawSocket implements AutoCloseable {
                 "GET %s HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         .formatted(uri.getRawPath(), uri.getAuthority());
         var key = "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
-        var own = String.join("\r\n", headers) + (headers.length == 0 ? "" : "\r\n");
-        var version = own.contains("Version") ? "" : "Sec-WebSocket-Version: 13\r\n";
-        send((lines + key + version + own + "\r\n").getBytes(StandardCharsets.US_ASCII));
-        response = head();
+        var extraHeaders = String.join("\r\n", headers) + (headers.length == 0 ? "" : "\r\n");
+        var version = extraHeaders.contains("Version") ? "" : "Sec-WebSocket-Version: 13\r\n";
+        send((lines + key + version + extraHeaders + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        response = readHeaders();
     }
 
-    private String head() throws IOException {
-        var head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n") < 0) {
-            head.append((char) in.readUnsignedByte());
+    private String readHeaders() throws IOException {
+        var text = new StringBuilder();
+        while (text.indexOf("\r\n\r\n") < 0) {
+            text.append((char) in.readUnsignedByte());
         }
-        return head.toString();
+        return text.toString();
     }
 
     void send(byte[] bytes) throws IOException {

@@ -60,22 +60,22 @@ class RenewedCertificateTest {
         var key = Files.copy(old.key(), folder.resolve("used.key"));
         try (var log = new LogLines(WATCHER);
                 var server = Application.with(settings(certificate, key)).start()) {
-            assertThat(shown(server)).isEqualTo(old.shown());
+            assertThat(presentedCertificate(server)).isEqualTo(old.x509Certificate());
 
             Files.copy(renewed.certificate(), certificate, REPLACE_EXISTING);
             log.await("the key is not that of the first certificate");
-            assertThat(shown(server)).isEqualTo(old.shown());
+            assertThat(presentedCertificate(server)).isEqualTo(old.x509Certificate());
 
             Files.copy(renewed.key(), key, REPLACE_EXISTING);
             log.await("was replaced");
-            assertThat(shown(server)).isEqualTo(renewed.shown());
+            assertThat(presentedCertificate(server)).isEqualTo(renewed.x509Certificate());
         }
     }
 
     @Test
     void serversTrustACertificateThatWasAddedToTheirFile() throws Exception {
         var trust = Files.copy(old.certificate(), folder.resolve("clients.pem"));
-        var own = new HashMap<>(old.serving());
+        var own = new HashMap<>(old.serverEnvironment());
         own.put("GDD_HTTP_TLS_CLIENT_TRUST", trust.toString());
         own.put("GDD_HTTP_TLS_REFRESH", "20ms");
         try (var log = new LogLines(WATCHER);
@@ -109,7 +109,7 @@ class RenewedCertificateTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsToldAtTheStart() {
+    void aMismatchedKeyFailsTheStart() {
         var mixed = settings(old.certificate(), renewed.key());
         try (var server = Application.with(mixed)) {
             assertThatIllegalArgumentException()
@@ -141,7 +141,7 @@ class RenewedCertificateTest {
     }
 
     /** The certificate that a new connection gets. */
-    private static Certificate shown(Application server)
+    private static Certificate presentedCertificate(Application server)
             throws IOException, GeneralSecurityException {
         var address = URI.create(server.address());
         var sockets = NodeKeys.trusting(old, renewed).getSocketFactory();

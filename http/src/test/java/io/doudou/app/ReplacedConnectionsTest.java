@@ -43,19 +43,19 @@ class ReplacedConnectionsTest {
         try (var server = Application.with(server(protocol)).serve(routes).start();
                 var caller = Application.with(caller(server.address()))) {
             var client = caller.client("paysvc");
-            var answered = new AtomicInteger();
+            var completed = new AtomicInteger();
             Runnable paying =
                     () -> {
                         for (int n = 0; n < CALLS; n++) {
                             client.none(payment());
-                            answered.incrementAndGet();
+                            completed.incrementAndGet();
                         }
                     };
             var threads = Stream.generate(() -> Thread.startVirtualThread(paying)).limit(CALLERS);
             for (var thread : threads.toList()) {
                 thread.join();
             }
-            assertThat(answered).hasValue(CALLERS * CALLS);
+            assertThat(completed).hasValue(CALLERS * CALLS);
             assertThat(payments).hasValue(CALLERS * CALLS);
         }
     }
@@ -69,7 +69,7 @@ class ReplacedConnectionsTest {
         var settings = new HashMap<String, String>();
         settings.put("GDD_HTTP_CONNECTION_AGE", "5ms");
         if (protocol.equals("HTTP/2")) {
-            settings.putAll(NodeKeys.local().serving());
+            settings.putAll(NodeKeys.local().serverEnvironment());
         }
         return Local.settings(settings);
     }

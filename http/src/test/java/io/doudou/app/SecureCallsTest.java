@@ -41,10 +41,10 @@ import java.util.concurrent.TimeUnit;
 /** Between two programs with TLS: HTTP/2, and one connection for all calls. */
 class SecureCallsTest {
 
-    private static final int TOGETHER = 20;
+    private static final int CONCURRENT_CALLS = 20;
     private static final byte[] LARGE = new byte[3 << 20];
 
-    private static final CyclicBarrier MEETING = new CyclicBarrier(TOGETHER);
+    private static final CyclicBarrier BARRIER = new CyclicBarrier(CONCURRENT_CALLS);
     private static final StuckHandler STUCK = new StuckHandler();
 
     private static Application node;
@@ -55,7 +55,7 @@ class SecureCallsTest {
         Arrays.fill(LARGE, (byte) 'x');
         var keys = NodeKeys.local();
 
-        node = Local.application(keys.serving()).serve(routes()).start();
+        node = Local.application(keys.serverEnvironment()).serve(routes()).start();
         var calling =
                 Map.of(
                         "TWOSVC",
@@ -93,7 +93,7 @@ class SecureCallsTest {
     }
 
     private static Response meet(Request request) throws Exception {
-        MEETING.await(20, TimeUnit.SECONDS);
+        BARRIER.await(20, TimeUnit.SECONDS);
         return Response.json(INT, Input.of(request).query("n").required(Scalar.INT));
     }
 
@@ -121,11 +121,11 @@ class SecureCallsTest {
     void callsShareOneConnectionWithoutWaitingForEachOther() throws Exception {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var calls = new ArrayList<Future<Integer>>();
-            for (int i = 0; i < TOGETHER; i++) {
+            for (int i = 0; i < CONCURRENT_CALLS; i++) {
                 var call = Call.of("Meet", "POST", "/meet").query("n", Scalar.INT, i);
                 calls.add(executor.submit(() -> client().json(call, INT)));
             }
-            for (int i = 0; i < TOGETHER; i++) {
+            for (int i = 0; i < CONCURRENT_CALLS; i++) {
                 assertThat(calls.get(i).get(20, TimeUnit.SECONDS)).isEqualTo(i);
             }
         }
@@ -143,7 +143,7 @@ class SecureCallsTest {
     }
 
     @Test
-    void aStreamThatIsLeftEarlyLeavesTheConnectionToTheOthers() throws IOException {
+    void closingAStreamEarlyKeepsTheConnectionUsable() throws IOException {
         for (int i = 0; i < 5; i++) {
             try (var file = client().download(Call.of("GetFile", "GET", "/file"))) {
                 assertThat(file.stream().read()).isEqualTo('x');
@@ -158,9 +158,9 @@ class SecureCallsTest {
     void anAbandonedCallIsCancelledOnTheServer() throws Exception {
         var call = Call.of("GetNever", "GET", "/never");
         var failure = new FutureTask<>(() -> catchThrowable(() -> client().none(call)));
-        var impatient = Thread.startVirtualThread(failure);
+        var callerThread = Thread.startVirtualThread(failure);
         STUCK.awaitEntry();
-        impatient.interrupt();
+        callerThread.interrupt();
         STUCK.awaitInterrupt();
         assertThat(failure.get()).isNotInstanceOf(Unknown.class);
     }

@@ -84,7 +84,7 @@ class SecureNodeTest {
     void aCertificateForAnotherNameIsRefused() throws Exception {
         var others = NodeKeys.make(folder, "dns:other");
         var trust = others.certificate().toString();
-        try (var other = Local.application(others.serving()).start();
+        try (var other = Local.application(others.serverEnvironment()).start();
                 var caller =
                         Local.application(
                                 Map.of("SECRETSVC", other.address(), "GDD_CLIENT_TRUST", trust))) {

@@ -55,7 +55,7 @@ class ServerAddressTest {
     }
 
     @Test
-    void aPortThatIsSetByItselfIsTheOnlyOne() throws IOException {
+    void anExplicitPortOverridesTheRange() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var app =
                         Application.with(

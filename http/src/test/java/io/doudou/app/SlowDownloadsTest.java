@@ -43,7 +43,7 @@ class SlowDownloadsTest {
     private static final String MEMORY_FOR_TLS = "-Xmx64m";
 
     /** Enables C2, because the first JIT tier has no intrinsics for encryption. */
-    private static final String ENCRYPTS_FAST = "-XX:TieredStopAtLevel=4";
+    private static final String ENABLE_C2 = "-XX:TieredStopAtLevel=4";
 
     private static final int STREAMS = 90;
     private static final int RECEIVE_BUFFER_BYTES = 4 << 10;
@@ -51,8 +51,8 @@ class SlowDownloadsTest {
     /** A TLS record can be read only when all of it has arrived. */
     private static final int RECEIVE_BUFFER_BYTES_OF_TLS = 64 << 10;
 
-    private static final int PATIENCE_MILLIS = 30_000;
-    private static final String GOOD = "HTTP/1.1 200 ";
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final String STATUS_OK = "HTTP/1.1 200 ";
     private static final String INITIAL_WINDOW_SIZE_0 = "000400000000";
 
     @TempDir private Path folder;
@@ -67,49 +67,52 @@ class SlowDownloadsTest {
     }
 
     @Test
-    void theyAndOthersAreServed() throws Exception {
+    void stalledAndOtherClientsAreServed() throws Exception {
         var address = start(Map.of(), MEMORY);
         assertServed(address, SocketFactory.getDefault(), STALLED, RECEIVE_BUFFER_BYTES);
     }
 
     @Test
-    void theyAndOthersAreServedOverTls() throws Exception {
+    void stalledAndOtherClientsAreServedOverTls() throws Exception {
         var keys = NodeKeys.local();
-        var address = start(keys.serving(), MEMORY_FOR_TLS, ENCRYPTS_FAST);
+        var address = start(keys.serverEnvironment(), MEMORY_FOR_TLS, ENABLE_C2);
         var sockets = NodeKeys.trusting(keys).getSocketFactory();
         assertServed(address, sockets, STALLED_OVER_TLS, RECEIVE_BUFFER_BYTES_OF_TLS);
     }
 
     private void assertServed(URI address, SocketFactory sockets, int stalled, int bufferBytes)
             throws IOException {
-        var first = asking(address, sockets.createSocket(), "/large");
+        var first = sendGet(address, sockets.createSocket(), "/large");
         for (int i = 0; i < stalled; i++) {
             var slow = sockets.createSocket();
             slow.setReceiveBufferSize(bufferBytes);
-            assertThat(head(asking(address, slow, "/large"))).as("client %d", i).isEqualTo(GOOD);
+            assertThat(statusPrefix(sendGet(address, slow, "/large")))
+                    .as("client %d", i)
+                    .isEqualTo(STATUS_OK);
         }
-        assertThat(head(asking(address, sockets.createSocket(), "/small"))).isEqualTo(GOOD);
+        assertThat(statusPrefix(sendGet(address, sockets.createSocket(), "/small")))
+                .isEqualTo(STATUS_OK);
         // Reads more than was buffered when this client stalled.
         first.getInputStream().skipNBytes(ProgramWithFiles.LARGE / 2);
     }
 
     /** Sends a request. */
-    private Socket asking(URI address, Socket client, String path) throws IOException {
+    private Socket sendGet(URI address, Socket client, String path) throws IOException {
         opened.add(client);
-        client.setSoTimeout(PATIENCE_MILLIS);
+        client.setSoTimeout(TIMEOUT_MILLIS);
         client.connect(new InetSocketAddress(address.getHost(), address.getPort()));
         var request = "GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n";
         client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return client;
     }
 
-    private static String head(Socket client) throws IOException {
-        var begin = client.getInputStream().readNBytes(GOOD.length());
+    private static String statusPrefix(Socket client) throws IOException {
+        var begin = client.getInputStream().readNBytes(STATUS_OK.length());
         return new String(begin, StandardCharsets.US_ASCII);
     }
 
     @Test
-    void theyAndOthersAreServedOverHttp2WhoseWindowIsClosed() throws Exception {
+    void clientsAreServedWhileHttp2WindowsAreClosed() throws Exception {
         var address = start(Map.of(), MEMORY);
         for (int i = 0; i < STALLED / STREAMS; i++) {
             var client = opened.add(new RawHttp2(address.getPort()));
@@ -122,6 +125,6 @@ class SlowDownloadsTest {
                 client.next(RawHttp2.HEADERS);
             }
         }
-        assertThat(head(asking(address, new Socket(), "/small"))).isEqualTo(GOOD);
+        assertThat(statusPrefix(sendGet(address, new Socket(), "/small"))).isEqualTo(STATUS_OK);
     }
 }

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class SocketClient implements WebSocket.Listener, AutoCloseable {
 
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private final Semaphore pings = new Semaphore(0);
     private final StringBuilder part = new StringBuilder();
     private final WebSocket socket;
@@ -28,7 +28,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         var builder = HttpClient.newHttpClient().newWebSocketBuilder();
         headers.forEach(builder::header);
         var uri = URI.create(address.replaceFirst("^http", "ws"));
-        socket = builder.buildAsync(uri, this).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        socket = builder.buildAsync(uri, this).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     static SocketClient open(String address) throws Exception {
@@ -50,7 +50,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
 
     /** The next message, or how the connection ended. */
     String next() throws InterruptedException {
-        var next = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        var next = received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("nothing has come");
         }
@@ -61,7 +61,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
         part.append(data);
         if (last) {
-            heard.add(part.toString());
+            received.add(part.toString());
             part.setLength(0);
         }
         from.request(1);
@@ -82,13 +82,13 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
 
     @Override
     public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-        heard.add(("closed " + code + " " + reason).strip());
+        received.add(("closed " + code + " " + reason).strip());
         return null;
     }
 
     @Override
     public void onError(WebSocket from, Throwable error) {
-        heard.add("lost");
+        received.add("lost");
     }
 
     @Override

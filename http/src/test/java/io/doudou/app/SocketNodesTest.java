@@ -70,11 +70,13 @@ class SocketNodesTest {
 
     private static Response echo(Request request) {
         return Response.items(
-                request, TEXT, Input.of(request).items("texts", TEXT).map(SocketNodesTest::told));
+                request,
+                TEXT,
+                Input.of(request).items("texts", TEXT).map(SocketNodesTest::withPid));
     }
 
     /** Appends the process id, which identifies the responding node. */
-    private static String told(String text) {
+    private static String withPid(String text) {
         return text + " " + ProcessHandle.current().pid();
     }
 
@@ -87,8 +89,8 @@ class SocketNodesTest {
     }
 
     private static String echo(ServiceClient words) {
-        try (var answers = echo(words, Source.of(List.of("one")))) {
-            return answers.next();
+        try (var responses = echo(words, Source.of(List.of("one")))) {
+            return responses.next();
         }
     }
 
@@ -108,29 +110,29 @@ class SocketNodesTest {
     }
 
     @Test
-    void oneLineMakesCallersStreamOverWebSocketBelowTheRootPath() {
+    void theWebSocketTransportStreamsBelowTheRootPath() {
         var settings = Map.of("GDD_TRANSPORT", "websocket", "GDD_ROUTE_ROOT_PATH", "/api");
         var words = service(settings).client("words", Selection.ANY);
 
-        assertThat(echo(words)).isEqualTo(told("one"));
+        assertThat(echo(words)).isEqualTo(withPid("one"));
         assertThat(greeting(words)).isEqualTo("hi");
         assertThat(requests).containsExactly("websocket nobody", "http nobody");
     }
 
     @Test
-    void secureNodesAreTrustedAndToldWhoCallsAsOverHttp() throws Exception {
+    void trustAndCredentialsWorkAsOverHttp() throws Exception {
         var keys = NodeKeys.local();
         var certificate = keys.certificate().toString();
-        var service = service(keys.serving());
+        var service = service(keys.serverEnvironment());
         var address = service.address().replaceFirst("https", "wss");
 
-        var suspicious = caller(Map.of("WORDS", address));
-        assertThatThrownBy(() -> echo(suspicious))
+        var untrusting = caller(Map.of("WORDS", address));
+        assertThatThrownBy(() -> echo(untrusting))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("certif");
 
         var trusting = caller(Map.of("WORDS", address, "GDD_CLIENT_TRUST", certificate));
-        assertThat(echo(trusting)).isEqualTo(told("one"));
+        assertThat(echo(trusting)).isEqualTo(withPid("one"));
         assertThat(requests).containsExactly("websocket Bearer of-words");
     }
 
@@ -160,19 +162,19 @@ class SocketNodesTest {
     }
 
     @Test
-    void aCallerThatThinksForLongAboutAValueIsNotTakenForGone() throws Exception {
+    void aSlowConsumerDoesNotCauseAPingTimeout() throws Exception {
         var service = service(Map.of("GDD_WEBSOCKET_PING", "1s"));
         var settings = Map.of("WORDS", socket(service), "GDD_WEBSOCKET_PING", "100ms");
         var texts = new LinkedBlockingQueue<>(List.of("one"));
-        try (var answers = echo(caller(settings), sending(texts))) {
-            assertThat(answers.next()).isEqualTo(told("one"));
-            awaitThatAnotherIsTakenForGone(service);
+        try (var responses = echo(caller(settings), sending(texts))) {
+            assertThat(responses.next()).isEqualTo(withPid("one"));
+            awaitPingTimeoutOfAnotherClient(service);
             texts.add("two");
-            assertThat(answers.next()).isEqualTo(told("two"));
+            assertThat(responses.next()).isEqualTo(withPid("two"));
         }
     }
 
-    private static void awaitThatAnotherIsTakenForGone(Application service) throws Exception {
+    private static void awaitPingTimeoutOfAnotherClient(Application service) throws Exception {
         try (var gone = new RawSocket(service.address() + "/echo")) {
             for (var next = gone.next(); !next.startsWith("close 1011"); next = gone.next()) {
                 assertThat(next).isEqualTo("ping");
@@ -200,9 +202,9 @@ class SocketNodesTest {
 
         try (var one = echo(words, sending(toOne));
                 var other = echo(words, sending(toOther))) {
-            var answers = List.of(one.next(), other.next());
-            assertThat(answers).containsExactlyInAnyOrder(first, second);
-            var lost = answers.getFirst().equals(first) ? one : other;
+            var responses = List.of(one.next(), other.next());
+            assertThat(responses).containsExactlyInAnyOrder(first, second);
+            var lost = responses.getFirst().equals(first) ? one : other;
             var kept = lost == one ? other : one;
 
             nodes.getFirst().destroyForcibly().waitFor();

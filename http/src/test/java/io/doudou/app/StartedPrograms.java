@@ -26,14 +26,14 @@ final class StartedPrograms implements AutoCloseable {
     private static final JavaLauncher JAVA =
             new JavaLauncher(ShortProgram.class, "--host=127.0.0.1", "--port=0");
 
-    private static final List<String> USUAL =
+    private static final List<String> DEFAULT_OPTIONS =
             List.of(
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Dstdout.encoding=UTF-8");
 
     private final Path folder;
-    private final UnaryOperator<List<String>> place;
+    private final UnaryOperator<List<String>> commandWrapper;
     private final String[] options;
     private final List<Process> processes = new ArrayList<>();
     private final HttpClient http =
@@ -47,13 +47,14 @@ final class StartedPrograms implements AutoCloseable {
     }
 
     /**
-     * @param place wraps the command that starts a program
+     * @param commandWrapper wraps the command that starts a program
      * @param options of the JVM
      */
-    StartedPrograms(Path folder, UnaryOperator<List<String>> place, String... options) {
+    StartedPrograms(Path folder, UnaryOperator<List<String>> commandWrapper, String... options) {
         this.folder = folder;
-        this.place = place;
-        this.options = Stream.concat(USUAL.stream(), Stream.of(options)).toArray(String[]::new);
+        this.commandWrapper = commandWrapper;
+        this.options =
+                Stream.concat(DEFAULT_OPTIONS.stream(), Stream.of(options)).toArray(String[]::new);
     }
 
     /**
@@ -70,7 +71,7 @@ final class StartedPrograms implements AutoCloseable {
         }
         command.addAll(JAVA.command(program, options));
         command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(place.apply(command)).directory(folder.toFile());
+        var builder = new ProcessBuilder(commandWrapper.apply(command)).directory(folder.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GDD_"));
         builder.environment().putAll(environment);
         var process = builder.start();

@@ -65,11 +65,11 @@ class StreamEndsTest {
     private final AtomicLong produced = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final LinkedBlockingQueue<String> words = new LinkedBlockingQueue<>();
-    private final StuckHandler thinking = new StuckHandler();
+    private final StuckHandler stuck = new StuckHandler();
     private Application service;
 
     /** How the service is called. */
-    enum Way {
+    enum CallMode {
         ROUTES("http"),
         PROCEDURES("mucp"),
         SECURE_ROUTES("https"),
@@ -79,7 +79,7 @@ class StreamEndsTest {
 
         private final String scheme;
 
-        Way(String scheme) {
+        CallMode(String scheme) {
             this.scheme = scheme;
         }
     }
@@ -92,15 +92,15 @@ class StreamEndsTest {
         return application(limits).serve(routes()).start();
     }
 
-    private ServiceClient client(Way way, Map<String, String> limits) {
+    private ServiceClient client(CallMode mode, Map<String, String> limits) {
         var settings = new HashMap<>(limits);
         var trust = "";
-        if (way.name().startsWith("SECURE_")) {
-            settings.putAll(NodeKeys.local().serving());
+        if (mode.name().startsWith("SECURE_")) {
+            settings.putAll(NodeKeys.local().serverEnvironment());
             trust = NodeKeys.local().certificate().toString();
         }
         service = service(settings);
-        var address = way.scheme + "://" + URI.create(service.address()).getAuthority();
+        var address = mode.scheme + "://" + URI.create(service.address()).getAuthority();
         return application(Map.of("WORDS", address, "GDD_CLIENT_TRUST", trust)).client("words");
     }
 
@@ -108,9 +108,9 @@ class StreamEndsTest {
         return Routes.of("words", StreamEndsTest.class)
                 .route(Procedures.bidirectional("Words.Chat", StreamEndsTest::chat))
                 .route(Procedures.clientStream("Words.Gather", StreamEndsTest::gather))
-                .route(withoutArguments("Said", this::said))
+                .route(withoutArguments("Said", this::streamWords))
                 .route(withoutArguments("Flood", this::flood))
-                .route(withoutArguments("Think", thinking));
+                .route(withoutArguments("Think", stuck));
     }
 
     private static Route withoutArguments(String name, Handler handler) {
@@ -133,15 +133,15 @@ class StreamEndsTest {
     }
 
     /** Streams each of the words as soon as it is there, until one is empty. */
-    private Response said(Request request) {
-        Source<String> said =
+    private Response streamWords(Request request) {
+        Source<String> source =
                 Source.from(
                         sink -> {
                             for (var word = words.take(); !word.isEmpty(); word = words.take()) {
                                 sink.put(word);
                             }
                         });
-        return Response.items(request, TEXT, said);
+        return Response.items(request, TEXT, source);
     }
 
     private Response flood(Request request) {
@@ -179,7 +179,7 @@ class StreamEndsTest {
         return Map.of(name, LIMIT.toMillis() + "ms");
     }
 
-    private Source<String> asked() {
+    private Source<String> queuedWords() {
         return Source.from(
                 sink -> {
                     while (true) {
@@ -188,7 +188,7 @@ class StreamEndsTest {
                 });
     }
 
-    private static Call listening() {
+    private static Call listenCall() {
         return Call.of("Said", "GET", "/said").procedure("Words.Said", Passing.NAMED);
     }
 
@@ -205,12 +205,12 @@ class StreamEndsTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"SOCKETS", "SECURE_SOCKETS"})
-    void aSilentStreamEndsWithATimeout(Way way) throws Exception {
-        var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
+    void aSilentStreamEndsWithATimeout(CallMode mode) throws Exception {
+        var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         words.add("one");
-        try (var answers = client.items(chattingOf(asked()), TEXT)) {
-            assertThat(answers.next()).isEqualTo("re: one");
-            assertFault(answers::next, 408, "body.timeout");
+        try (var responses = client.items(chatCall(queuedWords()), TEXT)) {
+            assertThat(responses.next()).isEqualTo("re: one");
+            assertFault(responses::next, 408, "body.timeout");
         }
     }
 
@@ -218,9 +218,9 @@ class StreamEndsTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"SOCKETS", "SECURE_SOCKETS"})
-    void aStreamThatIsOnlyTakenEndsInTheSameWay(Way way) throws Exception {
-        var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
-        var call = Procedures.call("Words.Gather").items("texts", TEXT, asked());
+    void aSilentClientStreamEndsWithATimeout(CallMode mode) throws Exception {
+        var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
+        var call = Procedures.call("Words.Gather").items("texts", TEXT, queuedWords());
         assertFault(() -> client.json(call, TEXT), 408, "body.timeout");
     }
 
@@ -229,8 +229,8 @@ class StreamEndsTest {
         service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
-            assertThat(caller.answer()).contains("\"code\":408");
-            assertThat(caller.answer()).isEmpty();
+            assertThat(caller.readResponse()).contains("\"code\":408");
+            assertThat(caller.readResponse()).isEmpty();
         }
     }
 
@@ -239,23 +239,23 @@ class StreamEndsTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"SOCKETS", "SECURE_SOCKETS"})
-    void aStreamFromWhichNothingIsExpectedMayBeSilent(Way way) throws Exception {
-        var client = client(way, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
-        try (var heard = client.items(listening(), TEXT)) {
+    void aServerStreamMayBeSilent(CallMode mode) throws Exception {
+        var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
+        try (var received = client.items(listenCall(), TEXT)) {
             words.add("one");
-            assertThat(heard.next()).isEqualTo("one");
+            assertThat(received.next()).isEqualTo("one");
             // By the time that a silent chat has ended, the limit has passed.
-            try (var chat = client.items(chattingOf(Source.from(sink -> never())), TEXT)) {
+            try (var chat = client.items(chatCall(Source.from(sink -> never())), TEXT)) {
                 assertThatThrownBy(chat::next).isInstanceOf(Fault.class);
             }
             words.add("two");
-            assertThat(heard.next()).isEqualTo("two");
+            assertThat(received.next()).isEqualTo("two");
             words.add("");
-            assertThat(heard.next()).isNull();
+            assertThat(received.next()).isNull();
         }
     }
 
-    private static Call chattingOf(Source<String> texts) {
+    private static Call chatCall(Source<String> texts) {
         return Procedures.call("Words.Chat").items("texts", TEXT, texts);
     }
 
@@ -270,18 +270,18 @@ class StreamEndsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMethodThatDoesNotComeToItsFirstValueIsEnded(Way way) throws Exception {
-        var client = client(way, limit("GDD_HTTP_REQUEST_TIMEOUT"));
+    void aStreamWithoutAFirstValueTimesOut(CallMode mode) throws Exception {
+        var client = client(mode, limit("GDD_HTTP_REQUEST_TIMEOUT"));
         var call = Call.of("Think", "GET", "/think").procedure("Words.Think", Passing.NAMED);
         assertThatThrownBy(
                         () -> {
-                            try (var thoughts = client.items(call, TEXT)) {
-                                thoughts.next();
+                            try (var values = client.items(call, TEXT)) {
+                                values.next();
                             }
                         })
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(504));
-        thinking.awaitInterrupt();
+        stuck.awaitInterrupt();
     }
 
     // A peer that does not read.
@@ -310,8 +310,8 @@ class StreamEndsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClientThatReadsSlowlySlowsTheProducerDown(Way way) throws Exception {
-        assertSlowReaderSlowsProducer(client(way, Map.of()), 10_000);
+    void aClientThatReadsSlowlySlowsTheProducerDown(CallMode mode) throws Exception {
+        assertSlowReaderSlowsProducer(client(mode, Map.of()), 10_000);
     }
 
     private void assertSlowReaderSlowsProducer(ServiceClient client, int valuesAfterwards)
@@ -319,7 +319,7 @@ class StreamEndsTest {
         var call = Call.of("Flood", "GET", "/flood").procedure("Words.Flood", Passing.NAMED);
         try (var flood = client.items(call, TEXT)) {
             assertThat(flood.next()).isEqualTo(LARGE);
-            awaitStandstill();
+            awaitStalled();
             assertThat(produced.get()).isLessThan(BUFFERED_MAX);
             for (int i = 0; i < valuesAfterwards; i++) {
                 assertThat(flood.next()).hasSize(LARGE.length());
@@ -329,7 +329,7 @@ class StreamEndsTest {
     }
 
     /** Returns when nothing more is produced. */
-    private void awaitStandstill() throws InterruptedException {
+    private void awaitStalled() throws InterruptedException {
         for (var before = -1L; produced.get() != before; ) {
             before = produced.get();
             Ticker.system().sleep(Duration.ofMillis(100));
@@ -341,18 +341,18 @@ class StreamEndsTest {
     @DisplayName("go-micro 17.D9: a stream may end within the grace, and is ended then")
     @ParameterizedTest
     @EnumSource
-    void aStreamingClientIsNotifiedOfShutdown(Way way) throws Exception {
-        assertStreamsHearTheEnd(client(way, Map.of("GDD_GRACE_TIMEOUT", "300ms")));
+    void aStreamingClientIsNotifiedOfShutdown(CallMode mode) throws Exception {
+        assertStreamsReportShutdown(client(mode, Map.of("GDD_GRACE_TIMEOUT", "300ms")));
     }
 
-    private void assertStreamsHearTheEnd(ServiceClient client) throws Exception {
-        try (var heard = client.items(listening(), TEXT);
-                var chat = client.items(chattingOf(Source.from(StreamEndsTest::hi)), TEXT)) {
+    private void assertStreamsReportShutdown(ServiceClient client) throws Exception {
+        try (var received = client.items(listenCall(), TEXT);
+                var chat = client.items(chatCall(Source.from(StreamEndsTest::hi)), TEXT)) {
             words.add("one");
-            assertThat(heard.next()).isEqualTo("one");
+            assertThat(received.next()).isEqualTo("one");
             assertThat(chat.next()).isEqualTo("re: hi");
             service.close();
-            for (var stream : List.of(heard, chat)) {
+            for (var stream : List.of(received, chat)) {
                 assertFault(stream::next, 503, "server.stopping");
             }
         }
@@ -360,17 +360,17 @@ class StreamEndsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aStreamThatEndsWithinTheGraceIsWhole(Way way) throws Exception {
-        var client = client(way, Map.of("GDD_GRACE_TIMEOUT", "20s"));
+    void aStreamThatEndsWithinTheGraceIsWhole(CallMode mode) throws Exception {
+        var client = client(mode, Map.of("GDD_GRACE_TIMEOUT", "20s"));
 
-        try (var heard = client.items(listening(), TEXT)) {
+        try (var received = client.items(listenCall(), TEXT)) {
             words.add("one");
-            assertThat(heard.next()).isEqualTo("one");
+            assertThat(received.next()).isEqualTo("one");
             var stopping = Thread.ofVirtual().start(service::close);
             words.add("two");
             words.add("");
-            assertThat(heard.next()).isEqualTo("two");
-            assertThat(heard.next()).isNull();
+            assertThat(received.next()).isEqualTo("two");
+            assertThat(received.next()).isNull();
             stopping.join();
         }
     }
@@ -396,7 +396,7 @@ class StreamEndsTest {
     // Others.
 
     /** A service and its caller that reach each other over a transport only. */
-    private ServiceClient carriedClient(Map<String, String> limits) {
+    private ServiceClient transportClient(Map<String, String> limits) {
         var backbone = opened.add(Backbone.inMemory());
         service = opened.add(Application.with(Local.settings(limits), backbone));
         service.serve(routes()).start();
@@ -405,12 +405,12 @@ class StreamEndsTest {
 
     @Test
     void aStreamingClientOverATransportIsNotifiedOfShutdown() throws Exception {
-        assertStreamsHearTheEnd(carriedClient(Map.of("GDD_GRACE_TIMEOUT", "300ms")));
+        assertStreamsReportShutdown(transportClient(Map.of("GDD_GRACE_TIMEOUT", "300ms")));
     }
 
     @Test
     void aClientThatReadsSlowlyOverATransportSlowsTheProducerDown() throws Exception {
-        assertSlowReaderSlowsProducer(carriedClient(Map.of()), 1_000);
+        assertSlowReaderSlowsProducer(transportClient(Map.of()), 1_000);
     }
 
     @Test
@@ -422,7 +422,7 @@ class StreamEndsTest {
                     "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
                             + "Micro-Endpoint: Words.Chat\r\nMicro-Stream: 7\r\n"
                             + "Content-Length: 100\r\n\r\n\"half");
-            assertThat(caller.answer()).contains("\"code\":408");
+            assertThat(caller.readResponse()).contains("\"code\":408");
         }
     }
 
@@ -432,7 +432,7 @@ class StreamEndsTest {
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
             caller.write("POST / HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(20_000) + "\r\n\r\n");
-            assertThat(caller.answer()).contains("\"code\":431");
+            assertThat(caller.readResponse()).contains("\"code\":431");
         }
     }
 }

@@ -57,19 +57,19 @@ class StreamedCallsTest {
 
     @AutoClose private static final Opened OPENED = new Opened();
     private static final Map<Place, Application> CALLERS = new EnumMap<>(Place.class);
-    private static Application here;
+    private static Application plainServer;
 
     @BeforeAll
     static void start() {
-        here = application(Map.of()).serve(routes()).start();
-        var there = application(NodeKeys.local().serving()).serve(routes()).start();
+        plainServer = application(Map.of()).serve(routes()).start();
+        var tlsServer = application(NodeKeys.local().serverEnvironment()).serve(routes()).start();
 
-        CALLERS.put(Place.HERE, here);
-        CALLERS.put(Place.ELSEWHERE, caller(here, "http"));
-        CALLERS.put(Place.CALLED, caller(here, "mucp"));
-        CALLERS.put(Place.SOCKET, caller(here, "ws"));
-        CALLERS.put(Place.SECURE, caller(there, "https"));
-        CALLERS.put(Place.SECURE_CALLED, caller(there, "mucps"));
+        CALLERS.put(Place.HERE, plainServer);
+        CALLERS.put(Place.ELSEWHERE, caller(plainServer, "http"));
+        CALLERS.put(Place.CALLED, caller(plainServer, "mucp"));
+        CALLERS.put(Place.SOCKET, caller(plainServer, "ws"));
+        CALLERS.put(Place.SECURE, caller(tlsServer, "https"));
+        CALLERS.put(Place.SECURE_CALLED, caller(tlsServer, "mucps"));
         var backbone = OPENED.add(Backbone.inMemory());
         OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
         CALLERS.put(
@@ -169,10 +169,10 @@ class StreamedCallsTest {
                             sink.put(name + " " + CallScope.current().metadata().get("tenant"));
                             never.await();
                         });
-        return Response.items(request, TEXT, new Told<>(one, name));
+        return Response.items(request, TEXT, new CloseReporting<>(one, name));
     }
 
-    private record Told<T>(Source<T> source, String name) implements Source<T> {
+    private record CloseReporting<T>(Source<T> source, String name) implements Source<T> {
         @Override
         public T next() {
             return source.next();
@@ -229,7 +229,7 @@ class StreamedCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMethodAnswersWithManyValues(Place place) {
+    void serverStreamingWorks(Place place) {
         assertThat(all(client(place).items(count(10), INT)))
                 .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
         assertThat(all(client(place).items(count(0), INT))).isEmpty();
@@ -238,31 +238,29 @@ class StreamedCallsTest {
     @ParameterizedTest
     @EnumSource
     void eachValueIsAnsweredBeforeTheNextIsSent(Place place) {
-        var questions = new LinkedBlockingQueue<String>();
-        Source<String> asked =
+        var toSend = new LinkedBlockingQueue<String>();
+        Source<String> requests =
                 Source.from(
                         sink -> {
-                            for (var next = questions.take();
-                                    !next.isEmpty();
-                                    next = questions.take()) {
+                            for (var next = toSend.take(); !next.isEmpty(); next = toSend.take()) {
                                 sink.put(next);
                             }
                         });
-        var call = call("Chat", "POST", "/chat").items("texts", TEXT, asked);
-        try (var answers = client(place).items(call, TEXT)) {
+        var call = call("Chat", "POST", "/chat").items("texts", TEXT, requests);
+        try (var responses = client(place).items(call, TEXT)) {
             for (int i = 0; i < 10; i++) {
-                questions.add("ping " + i);
-                assertThat(answers.next()).isEqualTo("re: ping " + i);
+                toSend.add("ping " + i);
+                assertThat(responses.next()).isEqualTo("re: ping " + i);
             }
-            questions.add("");
-            assertThat(answers.next()).isNull();
-            assertThat(answers.next()).isNull();
+            toSend.add("");
+            assertThat(responses.next()).isNull();
+            assertThat(responses.next()).isNull();
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void aMethodTakesManyValues(Place place) {
+    void clientStreamingWorks(Place place) {
         var numbers = Source.of(IntStream.rangeClosed(1, 1000).boxed().toList());
         assertThat(client(place).json(sum(numbers), INT)).isEqualTo(500_500);
         assertThat(client(place).json(sum(Source.of(List.of())), INT)).isZero();
@@ -283,7 +281,7 @@ class StreamedCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFailureInsideSaysNothingOfIt(Place place) {
+    void anInternalFailureRevealsNoDetails(Place place) {
         var call = count(1).query("failing", Scalar.STRING, "bug");
         try (var numbers = client(place).items(call, INT)) {
             assertThat(numbers.next()).isEqualTo(1);
@@ -322,7 +320,7 @@ class StreamedCallsTest {
                             sink.put(-1);
                             never.await();
                         });
-        assertThatThrownBy(() -> client(place).json(sum(new Told<>(numbers, "sum")), INT))
+        assertThatThrownBy(() -> client(place).json(sum(new CloseReporting<>(numbers, "sum")), INT))
                 .isEqualTo(new Fault(409, "number.negative", "A number is negative."));
         awaitClosed("sum");
     }
@@ -372,8 +370,9 @@ class StreamedCallsTest {
     @Test
     void theTimeLimitOfTheClientEndsWhenTheStreamBegins() {
         var call = call("Endless", "GET", "/endless").query("name", Scalar.STRING, "slow");
-        var hasty = application(Map.of("STREAMSVC", here.address(), "GDD_CLIENT_TIMEOUT", "2s"));
-        try (var values = hasty.client("streamsvc").items(call, TEXT)) {
+        var shortTimeout =
+                application(Map.of("STREAMSVC", plainServer.address(), "GDD_CLIENT_TIMEOUT", "2s"));
+        try (var values = shortTimeout.client("streamsvc").items(call, TEXT)) {
             assertThat(values.next()).startsWith("slow");
             var deadline = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
             // The deadline of the reading thread still applies.
@@ -401,7 +400,7 @@ class StreamedCallsTest {
     /** The whole response that a client of another framework gets. */
     private static HttpResponse<String> fetch(String path, String accept) throws Exception {
         try (var foreign = HttpClient.newHttpClient()) {
-            return foreign.send(get(here, path, accept), BodyHandlers.ofString());
+            return foreign.send(get(plainServer, path, accept), BodyHandlers.ofString());
         }
     }
 
@@ -413,9 +412,9 @@ class StreamedCallsTest {
 
     @Test
     void aForeignClientGetsLinesOfJson() throws Exception {
-        var answer = fetch("/count?to=3", "*/*");
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/x-ndjson");
-        assertThat(answer.body()).isEqualTo("1\n2\n3\n");
+        var response = fetch("/count?to=3", "*/*");
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/x-ndjson");
+        assertThat(response.body()).isEqualTo("1\n2\n3\n");
     }
 
     @Test
@@ -438,10 +437,10 @@ class StreamedCallsTest {
     }
 
     @Test
-    void aSilentStreamOfEventsIsKeptAwake() throws Exception {
-        var eager = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
+    void anIdleEventStreamGetsHeartbeats() throws Exception {
+        var shortIdle = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
         try (var foreign = HttpClient.newHttpClient()) {
-            var request = get(eager, "/endless?name=awake", "text/event-stream");
+            var request = get(shortIdle, "/endless?name=awake", "text/event-stream");
             var lines = foreign.send(request, BodyHandlers.ofLines()).body().iterator();
             assertThat(lines.next()).startsWith("data: ");
             assertThat(lines.next()).isEmpty();

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 class StreamsByGoMicroTest {
 
     private static final CountDownLatch BEGUN = new CountDownLatch(1);
-    private static final CountDownLatch LEFT = new CountDownLatch(1);
+    private static final CountDownLatch HANDLER_ENDED = new CountDownLatch(1);
 
     @AutoClose private static Application service;
 
@@ -87,7 +87,7 @@ class StreamsByGoMicroTest {
         try {
             Input.of(request).items("texts", TEXT).next();
         } finally {
-            LEFT.countDown();
+            HANDLER_ENDED.countDown();
         }
         return Response.noContent();
     }
@@ -107,11 +107,11 @@ class StreamsByGoMicroTest {
             caller.send("{}\n");
             caller.send("10\n");
             for (int i = 1; i <= 10; i++) {
-                assertThat(caller.answer()).isEqualTo("" + i);
+                assertThat(caller.readResponse()).isEqualTo("" + i);
             }
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
             caller.end();
-            assertThat(caller.answer()).isEmpty();
+            assertThat(caller.readResponse()).isEmpty();
         }
     }
 
@@ -121,10 +121,10 @@ class StreamsByGoMicroTest {
             caller.send("{}");
             for (int i = 0; i < 10; i++) {
                 caller.send("\n\"ping " + i + "\"\n");
-                assertThat(caller.answer()).isEqualTo("\"re: ping " + i + "\"");
+                assertThat(caller.readResponse()).isEqualTo("\"re: ping " + i + "\"");
             }
             caller.end();
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
         }
     }
 
@@ -137,8 +137,8 @@ class StreamsByGoMicroTest {
                 caller.send("" + i);
             }
             caller.end();
-            assertThat(caller.answer()).isEqualTo("500500");
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("500500");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
         }
     }
 
@@ -148,8 +148,8 @@ class StreamsByGoMicroTest {
             caller.send("{}");
             caller.send("\"yes\"");
             caller.send("\"no\"");
-            assertThat(caller.answer()).isEqualTo("\"re: yes\"");
-            assertThat(caller.answer())
+            assertThat(caller.readResponse()).isEqualTo("\"re: yes\"");
+            assertThat(caller.readResponse())
                     .isEqualTo(
                             "[{\"id\":\"greeter\",\"code\":403,\"detail\":\"I will not.\","
                                     + "\"status\":\"Forbidden\"}]");
@@ -160,7 +160,7 @@ class StreamsByGoMicroTest {
     void anUnknownProcedureIsReported() throws IOException {
         try (var caller = caller("Greeter.Nope")) {
             caller.send("{}");
-            assertThat(caller.answer()).isEqualTo("[rpc: can't find method Nope]");
+            assertThat(caller.readResponse()).isEqualTo("[rpc: can't find method Nope]");
         }
     }
 
@@ -169,7 +169,7 @@ class StreamsByGoMicroTest {
         try (var caller = caller("Greeter.Sum")) {
             caller.send("{}");
             caller.send("\"many\"");
-            assertThat(caller.answer()).contains("\"code\":400").contains("numbers[0]");
+            assertThat(caller.readResponse()).contains("\"code\":400").contains("numbers[0]");
         }
     }
 
@@ -178,7 +178,7 @@ class StreamsByGoMicroTest {
         try (var caller = caller("Greeter.Chat")) {
             caller.send("{}");
             caller.send("\"" + "x".repeat(20_000) + "\"");
-            assertThat(caller.answer()).contains("\"code\":413");
+            assertThat(caller.readResponse()).contains("\"code\":413");
         }
     }
 
@@ -187,7 +187,7 @@ class StreamsByGoMicroTest {
         try (var caller = caller("Greeter.Chat")) {
             caller.send("{}");
             caller.write("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
-            assertThat(caller.answer()).contains("\"code\":400");
+            assertThat(caller.readResponse()).contains("\"code\":400");
         }
     }
 
@@ -198,7 +198,7 @@ class StreamsByGoMicroTest {
             // A call whose caller has left is not handled.
             BEGUN.await();
         }
-        LEFT.await();
+        HANDLER_ENDED.await();
     }
 
     @Test
@@ -207,13 +207,13 @@ class StreamsByGoMicroTest {
             caller.send(envelope("0", "{}"));
             for (int i = 1; i <= 3; i++) {
                 caller.send(envelope("" + i, "\"ping " + i + "\""));
-                assertThat(caller.answer())
+                assertThat(caller.readResponse())
                         .isEqualTo(
                                 "{\"id\":\"%d\",\"result\":\"re: ping %d\",\"error\":null}\n"
                                         .formatted(i, i));
             }
             caller.end();
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
         }
     }
 
@@ -222,7 +222,7 @@ class StreamsByGoMicroTest {
         try (var caller = enveloped("Greeter.Chat")) {
             caller.send(envelope("0", "{}"));
             caller.send(envelope("1", "\"no\""));
-            assertThat(caller.answer()).contains("\"code\":403").contains("I will not.");
+            assertThat(caller.readResponse()).contains("\"code\":403").contains("I will not.");
             assertThat(caller.lastBody()).startsWith("{\"id\":\"1\",\"result\":{},\"error\":\"{");
         }
     }
@@ -234,13 +234,13 @@ class StreamsByGoMicroTest {
             caller.sendBare(of2016("Chat", 0, "{}"));
             for (int i = 1; i <= 10; i++) {
                 caller.sendBare(of2016("Chat", i, "\"ping " + i + "\""));
-                assertThat(caller.answer())
+                assertThat(caller.readResponse())
                         .isEqualTo(
                                 "{\"id\":%d,\"result\":\"re: ping %d\",\"error\":null}\n"
                                         .formatted(i, i));
             }
             caller.sendBare(of2016("Chat", 11, "\"no\""));
-            assertThat(caller.answer()).contains("\"code\":403");
+            assertThat(caller.readResponse()).contains("\"code\":403");
         }
     }
 
@@ -250,10 +250,10 @@ class StreamsByGoMicroTest {
             caller.sendBare(of2016("Count", 0, "{}"));
             caller.sendBare(of2016("Count", 1, "10"));
             for (int i = 1; i <= 10; i++) {
-                assertThat(caller.answer())
+                assertThat(caller.readResponse())
                         .isEqualTo("{\"id\":1,\"result\":" + i + ",\"error\":null}\n");
             }
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
             assertThat(caller.lastBody()).isEqualTo("{\"id\":1,\"result\":{},\"error\":\"EOS\"}\n");
         }
     }
@@ -263,9 +263,9 @@ class StreamsByGoMicroTest {
         try (var caller = new MicroCaller(service.address(), "")) {
             caller.sendBare(of2016("Chat", 0, "{}"));
             caller.sendBare(of2016("Chat", 1, "\"a\""));
-            assertThat(caller.answer()).contains("re: a");
+            assertThat(caller.readResponse()).contains("re: a");
             caller.write("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
-            assertThat(caller.answer()).contains("\"code\":400");
+            assertThat(caller.readResponse()).contains("\"code\":400");
         }
     }
 
@@ -279,7 +279,7 @@ class StreamsByGoMicroTest {
         try (var caller = enveloped("Greeter.Chat")) {
             caller.send(envelope("0", "{}"));
             caller.send("{\"method\":[");
-            assertThat(caller.answer()).contains("\"code\":400");
+            assertThat(caller.readResponse()).contains("\"code\":400");
         }
     }
 
@@ -288,7 +288,7 @@ class StreamsByGoMicroTest {
     }
 
     @Test
-    void aStreamThatIsCalledAsIfItWereNoneIsRefused() throws Exception {
+    void aUnaryCallOfAStreamingMethodIsRefused() throws Exception {
         try (var client = HttpClient.newHttpClient()) {
             var request =
                     HttpRequest.newBuilder(URI.create(service.address()))
@@ -296,8 +296,8 @@ class StreamsByGoMicroTest {
                             .header("Micro-Endpoint", "Greeter.Count")
                             .POST(BodyPublishers.ofString("10"))
                             .build();
-            var answer = client.send(request, BodyHandlers.discarding());
-            assertThat(answer.headers().firstValue("Micro-Error").orElseThrow())
+            var response = client.send(request, BodyHandlers.discarding());
+            assertThat(response.headers().firstValue("Micro-Error").orElseThrow())
                     .contains("\"code\":400")
                     .contains("Greeter.Count is a streaming method");
         }
@@ -311,9 +311,9 @@ class StreamsByGoMicroTest {
             caller.send("100000");
 
             for (int i = 1; i <= 100_000; i++) {
-                assertThat(caller.answer()).isEqualTo("" + i);
+                assertThat(caller.readResponse()).isEqualTo("" + i);
             }
-            assertThat(caller.answer()).isEqualTo("[EOS]");
+            assertThat(caller.readResponse()).isEqualTo("[EOS]");
         }
     }
 }

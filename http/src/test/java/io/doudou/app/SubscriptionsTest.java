@@ -88,15 +88,15 @@ class SubscriptionsTest {
     }
 
     @Test
-    void stoppingWaitsForTheReceiversAndForWhatTheyWaitFor() throws Exception {
+    void stoppingWaitsForRunningAndQueuedDeliveries() throws Exception {
         var begun = new CountDownLatch(1);
-        var may = new CountDownLatch(1);
+        var mayFinish = new CountDownLatch(1);
         application
                 .subscribe(
                         "orders",
                         delivery -> {
                             begun.countDown();
-                            may.await();
+                            mayFinish.await();
                             events.add(delivery.message().text());
                         },
                         Terms.alone())
@@ -105,7 +105,7 @@ class SubscriptionsTest {
         application.broker().publish("orders", Message.of("8"));
         begun.await();
         var stopping = Thread.ofVirtual().start(application::close);
-        may.countDown();
+        mayFinish.countDown();
         stopping.join();
         assertThat(events).containsExactly("7", "8");
         assertThatThrownBy(() -> application.broker().publish("orders", Message.of("9")))

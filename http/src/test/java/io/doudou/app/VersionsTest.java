@@ -79,7 +79,7 @@ class VersionsTest {
     }
 
     @Test
-    void versionsForOtherCallersAreRefused() {
+    void versionsWithDifferentAccessRulesAreRefused() {
         var closed = BOOKS.allowing(Access.ANYONE);
         assertThatThrownBy(
                         () -> Versions.merged(List.of(version("1", BOOKS), version("2", closed))))

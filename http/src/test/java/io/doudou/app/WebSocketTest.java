@@ -54,9 +54,9 @@ class WebSocketTest {
 
     private Routes routes() {
         return Routes.of("words", WebSocketTest.class)
-                .route(bothWays("Chat", "/channels/{channel}", this::chat))
-                .route(bothWays("Echo", "/echo", WebSocketTest::echo))
-                .route(bothWays("Vanish", "/vanish", WebSocketTest::echo))
+                .route(bidirectional("Chat", "/channels/{channel}", this::chat))
+                .route(bidirectional("Echo", "/echo", WebSocketTest::echo))
+                .route(bidirectional("Vanish", "/vanish", WebSocketTest::echo))
                 .route(
                         Route.of("Gather", "POST", "/gather", WebSocketTest::gather)
                                 .consuming(MediaType.ITEMS))
@@ -72,7 +72,7 @@ class WebSocketTest {
                                 .producing(MediaType.JSON));
     }
 
-    private static Route bothWays(String name, String path, Handler handler) {
+    private static Route bidirectional(String name, String path, Handler handler) {
         return Route.of(name, "POST", path, handler)
                 .consuming(MediaType.ITEMS)
                 .producing(MediaType.ITEMS);
@@ -87,7 +87,7 @@ class WebSocketTest {
             throw new Fault(404, "channel.unknown", "There is no such channel.");
         }
         var texts = input.items("texts", TEXT);
-        Source<String> answers =
+        Source<String> responses =
                 Source.from(
                         sink -> {
                             for (var text : texts) {
@@ -100,7 +100,7 @@ class WebSocketTest {
                             }
                             events.add("left");
                         });
-        return Response.items(request, TEXT, answers);
+        return Response.items(request, TEXT, responses);
     }
 
     private static Response echo(Request request) {
@@ -167,7 +167,7 @@ class WebSocketTest {
     }
 
     @Test
-    void aFaultAfterThatClosesWithItsStatus() throws Exception {
+    void aFaultAfterTheHandshakeClosesWithItsStatus() throws Exception {
         try (var ann = channel()) {
             assertThat(ann.send("\"fail\"").next())
                     .isEqualTo("closed 4409 channel.closed: The channel is closed.");
@@ -302,24 +302,24 @@ class WebSocketTest {
     @Test
     void aProtocolViolationClosesTheConnectionWithTheRightCode() throws Exception {
         var last = RawSocket.LAST;
-        assertThat(closing(last | RawSocket.BINARY, "a")).isEqualTo(1003);
-        assertThat(closing(last | RawSocket.TEXT, new byte[] {'"', (byte) 0xff, '"'}))
+        assertThat(closeCodeFor(last | RawSocket.BINARY, "a")).isEqualTo(1003);
+        assertThat(closeCodeFor(last | RawSocket.TEXT, new byte[] {'"', (byte) 0xff, '"'}))
                 .isEqualTo(1007);
-        assertThat(closing(last | RawSocket.COMPRESSED | RawSocket.TEXT, "a")).isEqualTo(1002);
-        assertThat(closing(last | RawSocket.CONTINUATION, "a")).isEqualTo(1002);
-        assertThat(closing(RawSocket.PING, "a")).isEqualTo(1002);
-        assertThat(closing(last | RawSocket.CLOSE, new byte[] {0})).isEqualTo(1002);
+        assertThat(closeCodeFor(last | RawSocket.COMPRESSED | RawSocket.TEXT, "a")).isEqualTo(1002);
+        assertThat(closeCodeFor(last | RawSocket.CONTINUATION, "a")).isEqualTo(1002);
+        assertThat(closeCodeFor(RawSocket.PING, "a")).isEqualTo(1002);
+        assertThat(closeCodeFor(last | RawSocket.CLOSE, new byte[] {0})).isEqualTo(1002);
         try (var raw = raw()) {
             raw.send(new byte[] {(byte) (last | RawSocket.TEXT), 1, 'a'});
             assertThat(raw.next()).startsWith("close 1002");
         }
     }
 
-    private int closing(int start, String content) throws Exception {
-        return closing(start, content.getBytes(StandardCharsets.UTF_8));
+    private int closeCodeFor(int start, String content) throws Exception {
+        return closeCodeFor(start, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    private int closing(int start, byte[] content) throws Exception {
+    private int closeCodeFor(int start, byte[] content) throws Exception {
         try (var raw = raw()) {
             raw.send(start, content);
             var last = raw.next();
@@ -382,8 +382,8 @@ class WebSocketTest {
 
     @Test
     void aSilentClientIsPinged() throws Exception {
-        try (var eager = start(Map.of("GDD_WEBSOCKET_PING", "100ms"));
-                var raw = new RawSocket(eager.address() + "/gather")) {
+        try (var pinging = start(Map.of("GDD_WEBSOCKET_PING", "100ms"));
+                var raw = new RawSocket(pinging.address() + "/gather")) {
             assertThat(raw.next()).isEqualTo("ping");
             var last = raw.next();
             while (last.equals("ping")) {
@@ -396,8 +396,8 @@ class WebSocketTest {
     @Test
     void aSilentConnectionStaysOpen() throws Exception {
         var settings = Map.of("GDD_WEBSOCKET_PING", "1s", "GDD_HTTP_UPLOAD_TIMEOUT", "500ms");
-        try (var eager = start(settings);
-                var ann = SocketClient.open(eager.address() + "/channels/1?name=ann")) {
+        try (var pinging = start(settings);
+                var ann = SocketClient.open(pinging.address() + "/channels/1?name=ann")) {
             ann.awaitPings(3);
             assertThat(ann.send("\"a\"").next()).isEqualTo("\"1 ann: a\"");
         }

@@ -36,13 +36,13 @@ class CallTest {
     }
 
     @Test
-    void nothingIsWrittenBeforeItIsKnownHow() {
+    void theArgumentIsEncodedOnlyWhenTheEncodingIsKnown() {
         var outgoing = call(Passing.BODY).body("number", number, 21.0).outgoing();
         assertThat(written).hasValue(0);
         var message = outgoing.invocation().orElseThrow().arguments().in(digits.encoding());
         assertThat(text(message)).isEqualTo("#21.0");
         assertThat(written).hasValue(1);
-        assertThat(digits.detours()).isEmpty();
+        assertThat(digits.jsonConversions()).isEmpty();
     }
 
     @Test

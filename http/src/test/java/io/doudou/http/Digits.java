@@ -34,11 +34,11 @@ public final class Digits implements Codec {
     /** The most digits that this encoding supports. */
     private static final int DIGITS_MAX = 9;
 
-    private final List<String> detours = new ArrayList<>();
+    private final List<String> jsonConversions = new ArrayList<>();
 
     /** The conversions that went through JSON. */
-    public List<String> detours() {
-        return detours;
+    public List<String> jsonConversions() {
+        return jsonConversions;
     }
 
     /** How numbers are written. */
@@ -59,13 +59,13 @@ public final class Digits implements Codec {
 
     @Override
     public byte[] toJson(MessageShape shape, byte[] message) {
-        detours.add("toJson");
+        jsonConversions.add("toJson");
         return digits(message);
     }
 
     @Override
     public byte[] fromJson(MessageShape shape, byte[] json) {
-        detours.add("fromJson");
+        jsonConversions.add("fromJson");
         return message(json);
     }
 

@@ -66,13 +66,13 @@ public record NodeKeys(Path certificate, Path key, KeyStore store) {
     }
 
     /** The environment variables of a server with this certificate. */
-    public Map<String, String> serving() {
+    public Map<String, String> serverEnvironment() {
         return Map.of("GDD_HTTP_TLS_CERTIFICATE", "" + certificate, "GDD_HTTP_TLS_KEY", "" + key);
     }
 
     /** The settings of a server with this certificate. */
     public Settings settings() {
-        return Settings.load(new String[0], serving(), Path.of("no-such-folder"));
+        return Settings.load(new String[0], serverEnvironment(), Path.of("no-such-folder"));
     }
 
     /** The TLS context for a server with this certificate. */
@@ -85,7 +85,7 @@ public record NodeKeys(Path certificate, Path key, KeyStore store) {
     }
 
     /** The certificate as a client sees it. */
-    public X509Certificate shown() throws GeneralSecurityException {
+    public X509Certificate x509Certificate() throws GeneralSecurityException {
         return (X509Certificate) store.getCertificate("server");
     }
 
@@ -95,7 +95,7 @@ public record NodeKeys(Path certificate, Path key, KeyStore store) {
         var trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         for (var node : nodes) {
-            trusted.setCertificateEntry("node" + trusted.size(), node.shown());
+            trusted.setCertificateEntry("node" + trusted.size(), node.x509Certificate());
         }
         var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(trusted);

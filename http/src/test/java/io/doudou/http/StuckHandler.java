@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** A handler that blocks until the server interrupts it. */
 public final class StuckHandler implements Handler {
 
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private final CountDownLatch entered = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
@@ -34,12 +34,10 @@ public final class StuckHandler implements Handler {
     }
 
     public void awaitEntry() throws InterruptedException {
-        assertThat(entered.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("entered").isTrue();
+        assertThat(entered.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("entered").isTrue();
     }
 
     public void awaitInterrupt() throws InterruptedException {
-        assertThat(interrupted.await(PATIENCE_SECONDS, TimeUnit.SECONDS))
-                .as("interrupted")
-                .isTrue();
+        assertThat(interrupted.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("interrupted").isTrue();
     }
 }

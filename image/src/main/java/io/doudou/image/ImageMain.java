@@ -15,27 +15,27 @@ public final class ImageMain {
 
     private ImageMain() {}
 
-    /** Runs with the options that {@link ImageOrder#of} reads. Status 1 means that it failed. */
+    /** Runs with the options that {@link ImageSpec#of} reads. Status 1 means that it failed. */
     public static void main(String[] arguments) {
         System.exit(run(List.of(arguments), System.getenv(), System.out));
     }
 
-    static int run(List<String> words, Map<String, String> environment, PrintStream out) {
-        ImageOrder order;
+    static int run(List<String> arguments, Map<String, String> environment, PrintStream out) {
+        ImageSpec spec;
         try {
-            order = ImageOrder.of(words, environment);
+            spec = ImageSpec.of(arguments, environment);
         } catch (IllegalArgumentException wrong) {
             out.println("failure " + wrong.getMessage());
             return 1;
         }
-        return push(order, environment, out);
+        return push(spec, environment, out);
     }
 
-    private static int push(ImageOrder order, Map<String, String> environment, PrintStream out) {
+    private static int push(ImageSpec spec, Map<String, String> environment, PrintStream out) {
         // Jib also needs this property before it sends a password over plain HTTP.
-        System.setProperty("sendCredentialsOverHttp", String.valueOf(order.hasInsecureHost()));
+        System.setProperty("sendCredentialsOverHttp", String.valueOf(spec.hasInsecureHost()));
         try {
-            out.println("digest " + new ImagePush(order, environment, out::println).run());
+            out.println("digest " + new ImagePush(spec, environment, out::println).run());
             return 0;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -44,8 +44,8 @@ public final class ImageMain {
             var name = wrong.getInvalidReference();
             out.println("failure '" + name + "' cannot be the name of an image");
         } catch (Exception failure) {
-            var reason = new PushFailure(order, failure);
-            out.println("failure " + reason.sentence());
+            var reason = new PushFailure(spec, failure);
+            out.println("failure " + reason.message());
             out.println("detail " + reason.details());
         }
         return 1;

@@ -54,7 +54,7 @@ final class ImagePush {
                     "(?:Cannot verify server at|Failed to connect to)"
                             + " https://([^/ ]*?)(?::\\d+)?[/ ]");
 
-    private final ImageOrder order;
+    private final ImageSpec spec;
     private final Map<String, String> environment;
     private final Consumer<String> lines;
     private final AtomicInteger percent = new AtomicInteger(-1);
@@ -65,8 +65,8 @@ final class ImagePush {
      * @param environment the environment variables, which may locate Docker's credentials
      * @param lines receives progress and warnings, from several threads
      */
-    ImagePush(ImageOrder order, Map<String, String> environment, Consumer<String> lines) {
-        this.order = order;
+    ImagePush(ImageSpec spec, Map<String, String> environment, Consumer<String> lines) {
+        this.spec = spec;
         this.environment = environment;
         this.lines = lines;
     }
@@ -76,15 +76,15 @@ final class ImagePush {
      * registry already has are not sent again.
      */
     String run() throws Exception {
-        if (!order.hasInsecureHost()) {
+        if (!spec.hasInsecureHost()) {
             connect();
         }
         for (var attempt = 1; ; attempt++) {
             try {
                 return attempt();
             } catch (IOException | RegistryException | ExecutionException failure) {
-                var reason = new PushFailure(order, failure);
-                if (attempt == ATTEMPTS_MAX || reason.isLasting()) {
+                var reason = new PushFailure(spec, failure);
+                if (attempt == ATTEMPTS_MAX || reason.isPermanent()) {
                     throw failure;
                 }
                 lines.accept("warning retrying the push: " + reason.details());
@@ -94,7 +94,7 @@ final class ImagePush {
 
     /** Fails fast on an unreachable registry, where Jib's retries would take a minute. */
     private void connect() throws IOException, InvalidImageReferenceException {
-        var registry = ImageReference.parse(order.target()).getRegistry();
+        var registry = ImageReference.parse(spec.target()).getRegistry();
         var connection = URI.create("https://" + registry + "/v2/").toURL().openConnection();
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(CONNECT_MILLIS_MAX);
@@ -117,26 +117,26 @@ final class ImagePush {
 
     private JibContainerBuilder image() throws InvalidImageReferenceException, IOException {
         var image =
-                order.base().equals("scratch")
+                spec.base().equals("scratch")
                         ? Jib.fromScratch()
-                        : Jib.from(registryImage(order.base()));
+                        : Jib.from(registryImage(spec.base()));
         describe(image);
-        for (var layer : order.layers()) {
+        for (var layer : spec.layers()) {
             image.addFileEntriesLayer(layer(layer));
         }
         return image;
     }
 
     private void describe(JibContainerBuilder image) {
-        image.setEntrypoint(order.entrypoint())
-                .setUser(order.user())
-                .setWorkingDirectory(AbsoluteUnixPath.get(order.folder()))
-                .setCreationTime(order.created());
-        order.environment().forEach(image::addEnvironmentVariable);
-        order.labels().forEach(image::addLabel);
-        order.port().map(Port::tcp).ifPresent(image::addExposedPort);
+        image.setEntrypoint(spec.entrypoint())
+                .setUser(spec.user())
+                .setWorkingDirectory(AbsoluteUnixPath.get(spec.folder()))
+                .setCreationTime(spec.created());
+        spec.environment().forEach(image::addEnvironmentVariable);
+        spec.labels().forEach(image::addLabel);
+        spec.port().map(Port::tcp).ifPresent(image::addExposedPort);
         var platforms = new LinkedHashSet<Platform>();
-        order.platforms().forEach(name -> platforms.add(platform(name)));
+        spec.platforms().forEach(name -> platforms.add(platform(name)));
         image.setPlatforms(platforms);
         // Jib can write the list of several platforms only in Docker's format.
         image.setFormat(platforms.size() == 1 ? ImageFormat.OCI : ImageFormat.Docker);
@@ -149,63 +149,64 @@ final class ImagePush {
 
     private Containerizer destination() throws InvalidImageReferenceException {
         var destination =
-                Containerizer.to(registryImage(order.target()))
-                        .setBaseImageLayersCache(order.cache().resolve("base"))
-                        .setApplicationLayersCache(order.cache().resolve("application"))
-                        .setAllowInsecureRegistries(order.hasInsecureHost())
+                Containerizer.to(registryImage(spec.target()))
+                        .setBaseImageLayersCache(spec.cache().resolve("base"))
+                        .setApplicationLayersCache(spec.cache().resolve("application"))
+                        .setAllowInsecureRegistries(spec.hasInsecureHost())
                         .setToolName("doudou")
                         .addEventHandler(LogEvent.class, this::log)
                         .addEventHandler(
                                 ProgressEvent.class,
                                 new ProgressEventHandler(
                                         update -> progress((int) (update.getProgress() * 100))));
-        order.tags().forEach(destination::withAdditionalTag);
+        spec.tags().forEach(destination::withAdditionalTag);
         return destination;
     }
 
     private RegistryImage registryImage(String name) throws InvalidImageReferenceException {
         var reference = ImageReference.parse(name);
         var image = RegistryImage.named(reference);
-        var known = CredentialRetrieverFactory.forImage(reference, this::log);
+        var retrievers = CredentialRetrieverFactory.forImage(reference, this::log);
         // The base image may come from another registry, which must not receive the password.
-        var isOfTarget = order.isInTargetRegistry(name);
-        order.credentials()
+        var isOfTarget = spec.isInTargetRegistry(name);
+        spec.credentials()
                 .filter(_ -> isOfTarget)
                 .map(it -> Credential.from(it.user(), it.password()))
-                .ifPresent(it -> image.addCredentialRetriever(known.known(it, "the options")));
-        dockerFiles().forEach(it -> image.addCredentialRetriever(known.dockerConfig(it)));
+                .ifPresent(it -> image.addCredentialRetriever(retrievers.known(it, "the options")));
+        dockerFiles().forEach(it -> image.addCredentialRetriever(retrievers.dockerConfig(it)));
         // Google's and Amazon's credential helpers, if installed. Using Google's library directly
         // would send requests to the cloud metadata address.
-        return image.addCredentialRetriever(known.wellKnownCredentialHelpers());
+        return image.addCredentialRetriever(retrievers.wellKnownCredentialHelpers());
     }
 
     /** The existing credential files of {@code docker login} and {@code podman login}. */
     private Stream<Path> dockerFiles() {
         var home = System.getProperty("user.home");
         return Stream.of(
-                        place("DOCKER_CONFIG", "config.json"),
-                        place("XDG_RUNTIME_DIR", "containers/auth.json"),
-                        place("XDG_CONFIG_HOME", "containers/auth.json"),
+                        fileInVariableFolder("DOCKER_CONFIG", "config.json"),
+                        fileInVariableFolder("XDG_RUNTIME_DIR", "containers/auth.json"),
+                        fileInVariableFolder("XDG_CONFIG_HOME", "containers/auth.json"),
                         Optional.of(Path.of(home, ".docker/config.json")),
                         Optional.of(Path.of(home, ".config/containers/auth.json")))
                 .flatMap(Optional::stream)
                 .filter(Files::isRegularFile);
     }
 
-    private Optional<Path> place(String variable, String file) {
+    private Optional<Path> fileInVariableFolder(String variable, String file) {
         return Optional.ofNullable(environment.get(variable))
                 .filter(it -> !it.isEmpty())
                 .map(it -> Path.of(it, file));
     }
 
-    private static FileEntriesLayer layer(ImageOrder.Layer wanted) throws IOException {
+    private static FileEntriesLayer layer(ImageSpec.Layer wanted) throws IOException {
         var layer = FileEntriesLayer.builder().setName(wanted.name());
-        var place = AbsoluteUnixPath.get(wanted.place());
+        var imagePath = AbsoluteUnixPath.get(wanted.imagePath());
         try (Stream<Path> files = Files.walk(wanted.source())) {
             for (var file : files.sorted().toList()) {
-                var below = wanted.source().relativize(file).toString().replace('\\', '/');
-                if (!below.isEmpty()) {
-                    layer.addEntry(file, place.resolve(below), permissions(file), modified(file));
+                var relative = wanted.source().relativize(file).toString().replace('\\', '/');
+                if (!relative.isEmpty()) {
+                    layer.addEntry(
+                            file, imagePath.resolve(relative), permissions(file), modified(file));
                 }
             }
         }
@@ -213,8 +214,8 @@ final class ImagePush {
     }
 
     private static FilePermissions permissions(Path file) {
-        var isOpen = Files.isDirectory(file) || Files.isExecutable(file);
-        return FilePermissions.fromOctalString(isOpen ? "755" : "644");
+        var isExecutable = Files.isDirectory(file) || Files.isExecutable(file);
+        return FilePermissions.fromOctalString(isExecutable ? "755" : "644");
     }
 
     /**
@@ -243,7 +244,7 @@ final class ImagePush {
      * to unverified TLS or plain HTTP, so an exception from here prevents that request.
      */
     private void checkFallback(MatchResult warning) {
-        if (!order.insecure() && !order.insecureHosts().contains(warning.group(1))) {
+        if (!spec.insecure() && !spec.insecureHosts().contains(warning.group(1))) {
             var text = warning.group();
             throw new UncheckedIOException(
                     text.startsWith("Cannot verify")

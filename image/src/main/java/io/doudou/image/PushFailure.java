@@ -15,32 +15,32 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Why a push failed: a sentence that says what to do, and the message of the library. */
-record PushFailure(ImageOrder order, Exception failure) {
+record PushFailure(ImageSpec spec, Exception failure) {
 
     private static final String COPY = " takes another image, or a copy elsewhere";
 
-    String sentence() {
-        return known().orElse("pushing " + order.target() + " failed");
+    String message() {
+        return diagnosis().orElse("pushing " + spec.target() + " failed");
     }
 
     /** Whether another attempt would fail, too. */
-    boolean isLasting() {
-        return known().isPresent();
+    boolean isPermanent() {
+        return diagnosis().isPresent();
     }
 
-    private Optional<String> known() {
+    private Optional<String> diagnosis() {
         for (var cause : causes().toList()) {
             if (cause instanceof RegistryUnauthorizedException refused) {
                 return Optional.of(
                         "no access to "
                                 + refused.getImageReference()
                                 + "; log in with `docker login`, or set --user and "
-                                + ImageOrder.PASSWORD);
+                                + ImageSpec.PASSWORD);
             }
         }
         if (has(InsecureRegistryException.class) || has(SSLException.class)) {
             return Optional.of(
-                    (isOfBase() ? "the registry of " + order.base() : "the registry")
+                    (isOfBase() ? "the registry of " + spec.base() : "the registry")
                             + " has no TLS, or a certificate that Java does not trust;"
                             + " --insecure accepts both");
         }
@@ -52,26 +52,23 @@ record PushFailure(ImageOrder order, Exception failure) {
                 .anyMatch(this::has)) {
             return Optional.of(
                     isOfBase()
-                            ? "the registry of "
-                                    + order.base()
-                                    + " cannot be reached; --base"
-                                    + COPY
+                            ? "the registry of " + spec.base() + " cannot be reached; --base" + COPY
                             : "the registry cannot be reached");
         }
         if (isBaseMissing()) {
-            return Optional.of("there is no image " + order.base() + "; --base names another one");
+            return Optional.of("there is no image " + spec.base() + "; --base names another one");
         }
         if (has("PlatformNotFoundInBaseImageException")
                 || has("UnlistedPlatformInManifestListException")) {
             return Optional.of(
-                    order.base()
+                    spec.base()
                             + " is not available for all of "
-                            + String.join(", ", order.platforms())
+                            + String.join(", ", spec.platforms())
                             + "; --base names another one");
         }
         if (has("CompressorException")) {
             return Optional.of(
-                    order.base()
+                    spec.base()
                             + " is compressed with Zstandard, which needs Docker; --base"
                             + COPY);
         }
@@ -92,9 +89,9 @@ record PushFailure(ImageOrder order, Exception failure) {
     /** Whether a message names the base image's registry rather than the target's. */
     private boolean isOfBase() {
         try {
-            var registry = ImageReference.parse(order.base()).getRegistry();
-            return !order.base().equals("scratch")
-                    && !order.isInTargetRegistry(order.base())
+            var registry = ImageReference.parse(spec.base()).getRegistry();
+            return !spec.base().equals("scratch")
+                    && !spec.isInTargetRegistry(spec.base())
                     && causes().anyMatch(it -> String.valueOf(it.getMessage()).contains(registry));
         } catch (InvalidImageReferenceException wrong) {
             return false;

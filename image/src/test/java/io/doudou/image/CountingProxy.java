@@ -11,19 +11,19 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A proxy for the registry that counts the bytes sent, and can break one upload midway. */
 final class CountingProxy implements AutoCloseable {
 
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final int target;
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong breaksAfter = new AtomicLong(Long.MAX_VALUE);
 
     CountingProxy(int target) throws IOException {
         this.target = target;
-        this.door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
     int port() {
-        return door.getLocalPort();
+        return listener.getLocalPort();
     }
 
     /** The bytes that went to the registry since the last call. */
@@ -41,12 +41,12 @@ final class CountingProxy implements AutoCloseable {
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                var near = door.accept();
-                var far = new Socket(InetAddress.getLoopbackAddress(), target);
-                Thread.ofVirtual().start(() -> copy(near, far, sent));
-                Thread.ofVirtual().start(() -> copy(far, near, new AtomicLong()));
+                var client = listener.accept();
+                var upstream = new Socket(InetAddress.getLoopbackAddress(), target);
+                Thread.ofVirtual().start(() -> copy(client, upstream, sent));
+                Thread.ofVirtual().start(() -> copy(upstream, client, new AtomicLong()));
             } catch (IOException closed) {
                 // The next turn of the loop sees whether the proxy is closed.
             }
@@ -76,6 +76,6 @@ final class CountingProxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
     }
 }

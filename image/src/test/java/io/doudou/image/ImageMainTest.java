@@ -108,9 +108,9 @@ class ImageMainTest {
 
     @Test
     void aWrongPasswordIsReportedButNotShown() {
-        var words = words(registry.port(), "refused");
+        var arguments = arguments(registry.port(), "refused");
 
-        assertThat(run(words, "wrong-password")).isEqualTo(1);
+        assertThat(run(arguments, "wrong-password")).isEqualTo(1);
 
         assertThat(out.toString())
                 .contains("failure no access to " + registry.image("refused; log in"))
@@ -120,7 +120,7 @@ class ImageMainTest {
 
     @Test
     void aMissingPasswordIsReported() {
-        assertThat(run(words(registry.port(), "refused"), Map.of())).isEqualTo(1);
+        assertThat(run(arguments(registry.port(), "refused"), Map.of())).isEqualTo(1);
 
         assertThat(out.toString())
                 .startsWith("failure --user needs the password")
@@ -137,10 +137,10 @@ class ImageMainTest {
                 {"auths": {"%s": {"auth": "%s"}}}
                 """
                         .formatted(host, Base64.getEncoder().encodeToString(login)));
-        var words = words(registry.port(), "docker");
-        words.removeAll(List.of("--login", RegistryServer.USER));
+        var arguments = arguments(registry.port(), "docker");
+        arguments.removeAll(List.of("--login", RegistryServer.USER));
 
-        assertThat(run(words, Map.of("DOCKER_CONFIG", folder.toString())))
+        assertThat(run(arguments, Map.of("DOCKER_CONFIG", folder.toString())))
                 .as(out::toString)
                 .isZero();
     }
@@ -149,36 +149,36 @@ class ImageMainTest {
     @Test
     void thePasswordIsForDockerHubUnderEachOfItsNames() throws Exception {
         for (var target : List.of("docker.io/team/shop:v1", "team/shop:v1")) {
-            var words = words(registry.port(), "hub");
-            words.set(words.indexOf("--to") + 1, target);
-            var order = ImageOrder.of(words, Map.of(ImageOrder.PASSWORD, "secret"));
+            var arguments = arguments(registry.port(), "hub");
+            arguments.set(arguments.indexOf("--to") + 1, target);
+            var spec = ImageSpec.of(arguments, Map.of(ImageSpec.PASSWORD, "secret"));
 
-            assertThat(order.isInTargetRegistry(target)).as(target).isTrue();
-            assertThat(order.isInTargetRegistry(registry.image("base:1"))).isFalse();
+            assertThat(spec.isInTargetRegistry(target)).as(target).isTrue();
+            assertThat(spec.isInTargetRegistry(registry.image("base:1"))).isFalse();
         }
     }
 
     @Test
     void plainHttpMustBeAskedFor() {
-        var words = words(registry.port(), "plain");
-        words.remove("--insecure");
+        var arguments = arguments(registry.port(), "plain");
+        arguments.remove("--insecure");
 
-        assertThat(run(words, "secret")).isEqualTo(1);
+        assertThat(run(arguments, "secret")).isEqualTo(1);
 
         assertThat(out.toString()).contains("failure the registry has no TLS", "--insecure");
     }
 
     @Test
     void plainHttpForTheTargetDoesNotExtendToTheHostOfTheBase() {
-        var words = words(registry.port(), "local");
-        words.remove("--insecure");
-        words.addAll(List.of("--insecure-host", "127.0.0.1"));
-        assertThat(run(words, RegistryServer.PASSWORD)).as(out::toString).isZero();
+        var arguments = arguments(registry.port(), "local");
+        arguments.remove("--insecure");
+        arguments.addAll(List.of("--insecure-host", "127.0.0.1"));
+        assertThat(run(arguments, RegistryServer.PASSWORD)).as(out::toString).isZero();
 
         var base = "localhost:" + registry.port() + "/local:v1";
-        words.set(1, base);
+        arguments.set(1, base);
 
-        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        assertThat(run(arguments, RegistryServer.PASSWORD)).isEqualTo(1);
         assertThat(out.toString()).contains("failure the registry of " + base + " has no TLS");
     }
 
@@ -194,21 +194,21 @@ class ImageMainTest {
     @Test
     void anOfficialImageIsExtendedForEachOfItsPlatforms() throws Exception {
         new PublishedBase(registry, "library/eclipse-temurin").push("25-jre", Compression.GZIP);
-        var words = words(registry.port(), "extended");
-        words.set(1, registry.image("library/eclipse-temurin:25-jre"));
+        var arguments = arguments(registry.port(), "extended");
+        arguments.set(1, registry.image("library/eclipse-temurin:25-jre"));
 
-        assertThat(run(words, RegistryServer.PASSWORD)).as(out::toString).isZero();
+        assertThat(run(arguments, RegistryServer.PASSWORD)).as(out::toString).isZero();
         var one = PulledImage.pull(registry, "extended", "v1", folder.resolve("root"));
         assertThat(one.root().resolve("etc/cpu")).hasContent("amd64");
         assertThat(one.root().resolve("app/app/app.jar")).hasContent("first");
         assertThat(one.configuration().get("Env").toString()).contains("JAVA_HOME=");
 
-        words.addAll(List.of("--platform", "linux/arm64"));
-        assertThat(run(words, RegistryServer.PASSWORD)).as(out::toString).isZero();
+        arguments.addAll(List.of("--platform", "linux/arm64"));
+        assertThat(run(arguments, RegistryServer.PASSWORD)).as(out::toString).isZero();
         assertThat(text("extended/manifests/v1")).contains("\"amd64\"", "\"arm64\"");
 
-        words.addAll(List.of("--platform", "linux/s390x"));
-        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        arguments.addAll(List.of("--platform", "linux/s390x"));
+        assertThat(run(arguments, RegistryServer.PASSWORD)).isEqualTo(1);
         assertThat(out.toString())
                 .contains(
                         "25-jre is not available for all of linux/amd64, linux/arm64,"
@@ -219,10 +219,10 @@ class ImageMainTest {
     @Test
     void anUnreadableBaseImageIsReported() throws Exception {
         new PublishedBase(registry, "library/newer").push("1", Compression.ZSTD);
-        var words = words(registry.port(), "newer");
-        words.set(1, registry.image("library/newer:1"));
+        var arguments = arguments(registry.port(), "newer");
+        arguments.set(1, registry.image("library/newer:1"));
 
-        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        assertThat(run(arguments, RegistryServer.PASSWORD)).isEqualTo(1);
 
         assertThat(out.toString())
                 .contains("library/newer:1 is compressed with Zstandard", "--base")
@@ -231,10 +231,10 @@ class ImageMainTest {
 
     @Test
     void aMissingBaseImageIsReported() {
-        var words = words(registry.port(), "extended");
-        words.set(1, registry.image("library/missing:1"));
+        var arguments = arguments(registry.port(), "extended");
+        arguments.set(1, registry.image("library/missing:1"));
 
-        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        assertThat(run(arguments, RegistryServer.PASSWORD)).isEqualTo(1);
 
         assertThat(out.toString())
                 .contains("failure there is no image " + registry.image("library/missing:1"))
@@ -243,11 +243,11 @@ class ImageMainTest {
 
     @Test
     void anUnreachableBaseRegistryIsReported() throws IOException {
-        var words = words(registry.port(), "extended");
+        var arguments = arguments(registry.port(), "extended");
         var base = "127.0.0.1:" + FreePort.find() + "/eclipse-temurin:25-jre";
-        words.set(1, base);
+        arguments.set(1, base);
 
-        assertThat(run(words, RegistryServer.PASSWORD)).isEqualTo(1);
+        assertThat(run(arguments, RegistryServer.PASSWORD)).isEqualTo(1);
 
         assertThat(out.toString()).contains("the registry of " + base + " cannot be reached");
     }
@@ -267,32 +267,32 @@ class ImageMainTest {
     }
 
     private int push(int port, String name, String... more) {
-        var words = words(port, name);
-        words.addAll(List.of(more));
-        return run(words, RegistryServer.PASSWORD);
+        var arguments = arguments(port, name);
+        arguments.addAll(List.of(more));
+        return run(arguments, RegistryServer.PASSWORD);
     }
 
-    private int run(List<String> words, String password) {
-        return run(words, Map.of(ImageOrder.PASSWORD, password));
+    private int run(List<String> arguments, String password) {
+        return run(arguments, Map.of(ImageSpec.PASSWORD, password));
     }
 
-    private int run(List<String> words, Map<String, String> environment) {
+    private int run(List<String> arguments, Map<String, String> environment) {
         out.reset();
-        return ImageMain.run(words, environment, new PrintStream(out, true, UTF_8));
+        return ImageMain.run(arguments, environment, new PrintStream(out, true, UTF_8));
     }
 
-    private List<String> words(int port, String name) {
-        var words = new ArrayList<>(List.of("--base", "scratch", "--platform", "linux/amd64"));
-        words.addAll(List.of("--to", "127.0.0.1:" + port + "/" + name + ":v1"));
-        words.addAll(List.of("--login", RegistryServer.USER, "--insecure"));
-        words.addAll(List.of("--user", "10001:10001", "--folder", "/app"));
-        words.addAll(List.of("--created", "2000-01-01T00:00:00Z"));
-        words.addAll(List.of("--cache", folder.resolve("cache").toString()));
+    private List<String> arguments(int port, String name) {
+        var arguments = new ArrayList<>(List.of("--base", "scratch", "--platform", "linux/amd64"));
+        arguments.addAll(List.of("--to", "127.0.0.1:" + port + "/" + name + ":v1"));
+        arguments.addAll(List.of("--login", RegistryServer.USER, "--insecure"));
+        arguments.addAll(List.of("--user", "10001:10001", "--folder", "/app"));
+        arguments.addAll(List.of("--created", "2000-01-01T00:00:00Z"));
+        arguments.addAll(List.of("--cache", folder.resolve("cache").toString()));
         for (var layer : List.of("lib", "app")) {
-            words.addAll(
+            arguments.addAll(
                     List.of("--layer", layer, folder.resolve(layer).toString(), "/app/" + layer));
         }
-        return words;
+        return arguments;
     }
 
     private static String text(String path) throws Exception {

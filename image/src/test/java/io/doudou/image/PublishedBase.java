@@ -80,9 +80,9 @@ final class PublishedBase {
                 """
                         .formatted(
                                 platform("amd64", "", compression),
-                                statement("amd64"),
+                                attestation("amd64"),
                                 platform("arm64", ", \"variant\": \"v8\"", compression),
-                                statement("arm64"));
+                                attestation("arm64"));
         registry.putManifest(name, tag, "application/vnd.oci.image.index.v1+json", index);
     }
 
@@ -103,7 +103,7 @@ final class PublishedBase {
                 .formatted(put(manifest), cpu, variant);
     }
 
-    private String statement(String cpu) throws IOException, InterruptedException {
+    private String attestation(String cpu) throws IOException, InterruptedException {
         var text = "{\"subject\": \"%s\"}".formatted(cpu).getBytes(UTF_8);
         var configuration =
                 """

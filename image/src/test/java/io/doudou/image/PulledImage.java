@@ -31,8 +31,8 @@ record PulledImage(Path root, JsonNode configuration) {
     }
 
     private static void run(Path archive, Path root) throws IOException, InterruptedException {
-        var words = List.of("tar", "-xzpf", archive.toString(), "--warning=no-unknown-keyword");
-        var status = new ProcessBuilder(words).directory(root.toFile()).inheritIO().start();
+        var command = List.of("tar", "-xzpf", archive.toString(), "--warning=no-unknown-keyword");
+        var status = new ProcessBuilder(command).directory(root.toFile()).inheritIO().start();
         if (status.waitFor() != 0) {
             throw new IOException("tar failed");
         }
@@ -57,13 +57,13 @@ record PulledImage(Path root, JsonNode configuration) {
      */
     Process start(Map<String, String> settings, Path log) throws IOException {
         var ids = user().split(":");
-        var words =
+        var command =
                 new ArrayList<>(
                         List.of("unshare", "--pid", "--fork", "--mount-proc", "--root=" + root));
-        words.add("--wd=" + configuration.get("WorkingDir").textValue());
-        words.addAll(List.of("--setgid=" + ids[1], "--setuid=" + ids[0]));
-        configuration.get("Entrypoint").forEach(word -> words.add(word.textValue()));
-        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        command.add("--wd=" + configuration.get("WorkingDir").textValue());
+        command.addAll(List.of("--setgid=" + ids[1], "--setuid=" + ids[0]));
+        configuration.get("Entrypoint").forEach(word -> command.add(word.textValue()));
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
         var environment = builder.environment();
         var path = environment.get("PATH");
         environment.clear();

@@ -75,16 +75,16 @@ final class RegistryServer implements AutoCloseable {
 
     /** The content at a path such as {@code shop/manifests/v1}. */
     byte[] get(String path) throws IOException, InterruptedException {
-        return ask(path).body();
+        return fetch(path).body();
     }
 
     /** The digest of an image. */
     String digest(String name, String tag) throws IOException, InterruptedException {
-        var response = ask(name + "/manifests/" + tag);
+        var response = fetch(name + "/manifests/" + tag);
         return response.headers().firstValue("Docker-Content-Digest").orElseThrow();
     }
 
-    private HttpResponse<byte[]> ask(String path) throws IOException, InterruptedException {
+    private HttpResponse<byte[]> fetch(String path) throws IOException, InterruptedException {
         return send(
                 request(URI.create("/v2/" + path))
                         .header("Accept", "application/vnd.oci.image.manifest.v1+json")
@@ -100,8 +100,8 @@ final class RegistryServer implements AutoCloseable {
                 send(
                         request(URI.create("/v2/" + name + "/blobs/uploads/"))
                                 .POST(BodyPublishers.noBody()));
-        var place = upload.headers().firstValue("Location").orElseThrow();
-        put(URI.create(place + "&digest=" + digest), "application/octet-stream", content);
+        var location = upload.headers().firstValue("Location").orElseThrow();
+        put(URI.create(location + "&digest=" + digest), "application/octet-stream", content);
     }
 
     /** Uploads a manifest or an index. */
@@ -110,21 +110,22 @@ final class RegistryServer implements AutoCloseable {
         put(URI.create("/v2/" + name + "/manifests/" + tag), type, json.getBytes(UTF_8));
     }
 
-    private void put(URI place, String type, byte[] content)
+    private void put(URI location, String type, byte[] content)
             throws IOException, InterruptedException {
         var response =
                 send(
-                        request(place)
+                        request(location)
                                 .header("Content-Type", type)
                                 .PUT(BodyPublishers.ofByteArray(content)));
         if (response.statusCode() != 201) {
-            throw new IOException(place + ": " + new String(response.body(), UTF_8));
+            throw new IOException(location + ": " + new String(response.body(), UTF_8));
         }
     }
 
-    private HttpRequest.Builder request(URI place) {
+    private HttpRequest.Builder request(URI location) {
         var login = (USER + ":" + PASSWORD).getBytes(UTF_8);
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/").resolve(place))
+        return HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + port + "/").resolve(location))
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
     }
 

@@ -28,13 +28,13 @@ final class ShippedProject implements AutoCloseable {
     private final Path folder;
     private final Path home;
     private final RegistryServer registry;
-    private final CountingProxy way;
+    private final CountingProxy proxy;
 
     private ShippedProject(Path folder) throws IOException {
         this.folder = folder;
         this.home = folder.resolve("shop");
         this.registry = RegistryServer.start();
-        this.way = new CountingProxy(registry.port());
+        this.proxy = new CountingProxy(registry.port());
     }
 
     /** Creates and commits it. */
@@ -60,14 +60,14 @@ final class ShippedProject implements AutoCloseable {
                 Files.copy(Path.of(file), copy);
             }
         }
-        var words = new ArrayList<>(List.of("--base", "scratch", "--platform", "linux/amd64"));
-        words.addAll(List.of("--to", registry.image("base:1"), "--insecure"));
-        words.addAll(List.of("--login", RegistryServer.USER, "--user", "0", "--folder", "/"));
-        words.addAll(List.of("--created", "2000-01-01T00:00:00Z"));
-        words.addAll(List.of("--cache", folder.resolve("cache").toString()));
-        words.addAll(List.of("--layer", "libraries", libraries.toString(), "/"));
-        var password = Map.of(ImageOrder.PASSWORD, RegistryServer.PASSWORD);
-        if (ImageMain.run(words, password, System.out) != 0) {
+        var arguments = new ArrayList<>(List.of("--base", "scratch", "--platform", "linux/amd64"));
+        arguments.addAll(List.of("--to", registry.image("base:1"), "--insecure"));
+        arguments.addAll(List.of("--login", RegistryServer.USER, "--user", "0", "--folder", "/"));
+        arguments.addAll(List.of("--created", "2000-01-01T00:00:00Z"));
+        arguments.addAll(List.of("--cache", folder.resolve("cache").toString()));
+        arguments.addAll(List.of("--layer", "libraries", libraries.toString(), "/"));
+        var password = Map.of(ImageSpec.PASSWORD, RegistryServer.PASSWORD);
+        if (ImageMain.run(arguments, password, System.out) != 0) {
             throw new IOException("the base was not pushed");
         }
     }
@@ -95,9 +95,9 @@ final class ShippedProject implements AutoCloseable {
                 "svc",
                 "push",
                 "--runtime",
-                "--repo=127.0.0.1:" + way.port() + "/team",
+                "--repo=127.0.0.1:" + proxy.port() + "/team",
                 "--tag=" + tag,
-                "--base=127.0.0.1:" + way.port() + "/base:1",
+                "--base=127.0.0.1:" + proxy.port() + "/base:1",
                 "--user=" + RegistryServer.USER);
     }
 
@@ -124,7 +124,7 @@ final class ShippedProject implements AutoCloseable {
 
     /** The bytes that went to the registry since the last call. */
     long sent() {
-        return way.sent();
+        return proxy.sent();
     }
 
     Path home() {
@@ -132,16 +132,16 @@ final class ShippedProject implements AutoCloseable {
     }
 
     /** Runs a program in the project and returns what it printed. */
-    List<String> run(String... words) throws IOException, InterruptedException {
-        return run(home, words);
+    List<String> run(String... arguments) throws IOException, InterruptedException {
+        return run(home, arguments);
     }
 
-    private static List<String> run(Path where, String... words)
+    private static List<String> run(Path where, String... arguments)
             throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(words));
-        if (words[0].equals("doudou") && COMMAND.isPresent()) {
+        var command = new ArrayList<>(List.of(arguments));
+        if (arguments[0].equals("doudou") && COMMAND.isPresent()) {
             command.set(0, COMMAND.get());
-        } else if (words[0].equals("doudou")) {
+        } else if (arguments[0].equals("doudou")) {
             var java = Path.of(System.getProperty("java.home"), "bin/java").toString();
             command.removeFirst();
             command.addAll(0, List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -149,18 +149,18 @@ final class ShippedProject implements AutoCloseable {
             command.add(6, "io.doudou.cli.Doudou");
         }
         var builder = new ProcessBuilder(command).directory(where.toFile());
-        builder.environment().put(ImageOrder.PASSWORD, RegistryServer.PASSWORD);
+        builder.environment().put(ImageSpec.PASSWORD, RegistryServer.PASSWORD);
         var process = builder.redirectErrorStream(true).start();
         var lines = process.inputReader().readAllLines();
         if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", words) + "\n" + String.join("\n", lines));
+            throw new IOException(String.join(" ", arguments) + "\n" + String.join("\n", lines));
         }
         return lines;
     }
 
     @Override
     public void close() throws IOException {
-        way.close();
+        proxy.close();
         registry.close();
     }
 }

@@ -12,14 +12,14 @@ import java.util.concurrent.locks.LockSupport;
 /** A node that is killed and started again gets calls soon, wherever it comes back. */
 class ComingBackTest {
 
-    private static final long PATIENCE = Program.PATIENCE.toNanos();
+    private static final long TIMEOUT = Program.TIMEOUT.toNanos();
     private static final long PAUSE = Duration.ofMillis(50).toNanos();
     private static final String NAMED = "GDD_MEM_NAME=greeter";
     private static final String PORT = "GDD_MEM_PORT=7946";
 
     @AutoClose private final Site site = new Site();
-    private final Site.Host one = site.host().on("lan", "10.9.0.1/24");
-    private final Site.Host two = site.host().on("lan", "10.9.0.2/24");
+    private final Site.Host one = site.host().attach("lan", "10.9.0.1/24");
+    private final Site.Host two = site.host().attach("lan", "10.9.0.2/24");
 
     @Test
     void underItsNameAtOtherPorts() {
@@ -33,9 +33,9 @@ class ComingBackTest {
 
     @Test
     void atItsOwnAddressAfterTheOnlySeedIsGone() {
-        var seed = site.host().on("lan", "10.9.0.3/24").call("GDD_MEM_NAME=seed", PORT);
+        var seed = site.host().attach("lan", "10.9.0.3/24").call("GDD_MEM_NAME=seed", PORT);
         // It joins with its first call, which finds no node.
-        seed.ready().ask("John", "(answer|error)");
+        seed.ready().request("John", "(answer|error)");
         var caller = two.call("GDD_MEM_SEED=10.9.0.3:7946");
         var before = one.serve(PORT, "GDD_MEM_SEED=10.9.0.3:7946");
         assertCalled(caller, before);
@@ -46,30 +46,31 @@ class ComingBackTest {
     }
 
     @Test
-    void asTheOnlySeedWhereItsNameLeadsNow() {
-        one.knowing("10.9.0.1 seed");
+    void asTheOnlySeedAtANewAddressOfItsHostName() {
+        one.withHostsFile("10.9.0.1 seed");
         var seed = one.serve(PORT, "GDD_MEM_SEED=seed:7946");
-        var caller = two.knowing("10.9.0.1 seed").call("GDD_MEM_SEED=seed:7946");
+        var caller = two.withHostsFile("10.9.0.1 seed").call("GDD_MEM_SEED=seed:7946");
         assertCalled(caller, seed);
         seed.kill();
 
-        two.knowing("10.9.0.3 seed");
-        var other = site.host().on("lan", "10.9.0.3/24").knowing("10.9.0.3 seed");
+        two.withHostsFile("10.9.0.3 seed");
+        var other = site.host().attach("lan", "10.9.0.3/24").withHostsFile("10.9.0.3 seed");
         assertCalled(caller, other.serve(PORT, "GDD_MEM_SEED=seed:7946"));
     }
 
     /** Calls until one succeeds; how fast that is, other tests check with virtual time. */
     private static void assertCalled(Program caller, Program server) {
         server.ready();
-        var answer = caller.ask("John", "(answer|error)");
-        for (var end = System.nanoTime() + PATIENCE; !isGood(answer) && System.nanoTime() < end; ) {
+        var reply = caller.request("John", "(answer|error)");
+        for (var end = System.nanoTime() + TIMEOUT;
+                !isSuccess(reply) && System.nanoTime() < end; ) {
             LockSupport.parkNanos(PAUSE);
-            answer = caller.ask("John", "(answer|error)");
+            reply = caller.request("John", "(answer|error)");
         }
-        assertThat(answer).containsExactly("answer", "Hello John of Java");
+        assertThat(reply).containsExactly("answer", "Hello John of Java");
     }
 
-    private static boolean isGood(List<String> answer) {
-        return answer.getFirst().equals("answer");
+    private static boolean isSuccess(List<String> reply) {
+        return reply.getFirst().equals("answer");
     }
 }

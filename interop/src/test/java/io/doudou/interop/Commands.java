@@ -13,11 +13,11 @@ final class Commands {
     private Commands() {}
 
     /** Passes each input line to the action, until {@code end} or the end of the input. */
-    static void obey(Consumer<String> act) throws IOException {
+    static void readEach(Consumer<String> action) throws IOException {
         try (var lines = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             var line = lines.readLine();
             while (line != null && !line.equals("end")) {
-                act.accept(line);
+                action.accept(line);
                 line = lines.readLine();
             }
         }

@@ -30,36 +30,36 @@ import java.util.function.Supplier;
 /** Programs of go-micro and of ours find each other in Consul, and call each other. */
 class ConsulTest {
 
-    private static final Duration BACK = Duration.ofSeconds(5);
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
-    @AutoClose private SystemHost consul;
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
+    @AutoClose private ExternalServer consul;
 
     @BeforeEach
     void startConsul() {
-        consul = SystemHost.start(SystemHost.Kind.CONSUL);
+        consul = ExternalServer.start(ExternalServer.Kind.CONSUL);
     }
 
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
-        cast.application(settings()).serve(GreeterNode.greeter()).start();
+        programs.application(settings()).serve(GreeterNode.greeter()).start();
         var lookup = go(release, "lookup").ready();
-        lookup.tell("lookup greeter");
+        lookup.send("lookup greeter");
         assertThat(lookup.expect("node\t.*"))
                 .contains("\tlatest\t", "\"protocol\":\"mucp\"", "\"transport\":\"http\"");
-        lookup.tell("list");
+        lookup.send("list");
         lookup.expect("services\tconsul\t(.*\t)?greeter");
 
         var caller = go(release, "call").ready();
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(GoMicro release) {
-        var client = cast.application(settings()).client("greeter");
+        var client = programs.application(settings()).client("greeter");
         var ready = go(release, "serve").expect("ready\t.*").split("\t");
 
         eventually(() -> hello(client).equals("Hello John"));
@@ -79,9 +79,9 @@ class ConsulTest {
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroChatsWithAJavaServiceThatItFinds(GoMicro release) {
-        cast.application(settings()).serve(GreeterNode.greeter()).start();
+        programs.application(settings()).serve(GreeterNode.greeter()).start();
         var caller = go(release, "stream").ready();
-        caller.tell("chat a b bye");
+        caller.send("chat a b bye");
         caller.expect("answer\tHello a");
         caller.expect("answer\tHello b");
         caller.expect("end");
@@ -90,11 +90,11 @@ class ConsulTest {
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroCallsAJavaServiceInProtobuf(GoMicro release) {
-        cast.application(settings()).serve(Speaker.routes()).start();
+        programs.application(settings()).serve(Speaker.routes()).start();
         var caller = go(release, "speak").ready();
-        caller.tell("hello Jürgen");
+        caller.send("hello Jürgen");
         caller.expect("answer\tHello Jürgen");
-        caller.tell("count 3");
+        caller.send("count 3");
         for (int i = 1; i <= 3; i++) {
             caller.expect("answer\t" + i);
         }
@@ -104,10 +104,10 @@ class ConsulTest {
     @ParameterizedTest
     @EnumSource
     void aJavaProgramReadsStreamsOfAServiceOfGoMicroThatItFinds(GoMicro release) {
-        var inJson = cast.application(settings()).client("greeter");
+        var inJson = programs.application(settings()).client("greeter");
         var settings = new HashMap<>(settings());
         settings.put("GDD_RPC_CODEC", "protobuf");
-        var inProtobuf = cast.application(settings).client("greeter");
+        var inProtobuf = programs.application(settings).client("greeter");
         go(release, "serve").ready();
         var text = Speaker.TEXT;
 
@@ -120,16 +120,16 @@ class ConsulTest {
         var names = Source.of(List.of(Map.of("name", "a")));
         var chat = GreeterNode.chatting(names);
         eventually(() -> hello(inJson).equals("Hello John"));
-        try (var answers = inJson.items(chat, TEXTS)) {
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello a"));
+        try (var responses = inJson.items(chat, TEXTS)) {
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello a"));
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void anAgentThatIsKilledKnowsTheJavaServiceAgainWithinFiveSeconds(GoMicro release) {
-        cast.application(settings()).serve(GreeterNode.greeter()).start();
-        var client = cast.application(settings()).client("greeter");
+        programs.application(settings()).serve(GreeterNode.greeter()).start();
+        var client = programs.application(settings()).client("greeter");
         assertThat(hello(client)).isEqualTo("Hello John of Java");
 
         consul.kill();
@@ -139,16 +139,16 @@ class ConsulTest {
         try (var registry = registry()) {
             eventually(() -> !registry.lookup("greeter").isEmpty());
         }
-        assertThat(Duration.ofNanos(Ticker.system().nanos() - began)).isLessThan(BACK);
+        assertThat(Duration.ofNanos(Ticker.system().nanos() - began)).isLessThan(RECOVERY_MAX);
 
         var caller = go(release, "call").ready();
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
         assertThat(hello(client)).isEqualTo("Hello John of Java");
     }
 
-    private Program go(GoMicro release, String part) {
-        return cast.go(release, part, "-domain", "consul:" + consul.address());
+    private Program go(GoMicro release, String role) {
+        return programs.go(release, role, "-domain", "consul:" + consul.address());
     }
 
     private Map<String, String> settings() {
@@ -169,13 +169,13 @@ class ConsulTest {
     }
 
     private static void eventually(Supplier<Boolean> holds) {
-        Eventually.eventually(Program.PATIENCE, () -> isTrue(holds));
+        Eventually.eventually(Program.TIMEOUT, () -> isTrue(holds));
     }
 
     private static boolean isTrue(Supplier<Boolean> holds) {
         try {
             return holds.get();
-        } catch (ServiceException away) {
+        } catch (ServiceException unreachable) {
             return false;
         }
     }

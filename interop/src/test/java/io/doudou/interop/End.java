@@ -9,7 +9,7 @@ enum End {
     /** Gracefully, at the end of its input. */
     FINISHED;
 
-    void of(Program program) {
+    void applyTo(Program program) {
         switch (this) {
             case KILLED -> program.kill();
             case TERMINATED -> {

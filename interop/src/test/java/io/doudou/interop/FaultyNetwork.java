@@ -63,7 +63,7 @@ final class FaultyNetwork implements AutoCloseable {
             inside(name(host), "ip", "link", "set", "eth0", "up");
             inside(name(host), "ip", "link", "set", "lo", "up");
             // Tried early, because some kernels do not support random packet loss.
-            loses(host, 1);
+            dropPackets(host, 1);
         }
         heal();
     }
@@ -82,11 +82,11 @@ final class FaultyNetwork implements AutoCloseable {
     /** From now on each host drops this percentage of incoming packets. */
     void lose(int percent) {
         for (var host = 1; host <= hosts; host++) {
-            loses(host, percent);
+            dropPackets(host, percent);
         }
     }
 
-    private void loses(int host, int percent) {
+    private void dropPackets(int host, int percent) {
         var probability = "0.%02d".formatted(percent);
         rule(host, "-m", "statistic", "--mode", "random", "--probability", probability);
     }
@@ -97,7 +97,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     /** Partitions the network between the hosts up to this one and those above. */
-    void partAfter(int last) {
+    void partitionAfter(int last) {
         for (var low = 1; low <= last; low++) {
             for (var high = last + 1; high <= hosts; high++) {
                 rule(low, "-s", address(high));

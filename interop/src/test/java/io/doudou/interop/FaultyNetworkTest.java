@@ -34,17 +34,17 @@ class FaultyNetworkTest {
     void aNetworkThatLosesThirtyPercentKillsNobody() {
         var network = network(4);
         var all = mixed(network);
-        Cast.awaitTogether(all);
+        TestPeers.awaitConverged(all);
 
         network.lose(30);
 
-        var patience = Lane.isSoak() ? Duration.ofSeconds(60) : Duration.ofSeconds(15);
-        all[0].program().expectNone(GONE, patience);
+        var duration = Lane.isSoak() ? Duration.ofSeconds(60) : Duration.ofSeconds(15);
+        all[0].program().expectNone(GONE, duration);
         for (var peer : all) {
-            assertThat(peer.program().told(GONE)).as(peer.name()).isEmpty();
+            assertThat(peer.program().matchingLines(GONE)).as(peer.name()).isEmpty();
         }
         network.heal();
-        Cast.awaitTogether(all);
+        TestPeers.awaitConverged(all);
     }
 
     @ParameterizedTest
@@ -55,9 +55,9 @@ class FaultyNetworkTest {
         }
         var network = network(4);
         var all = mixed(network);
-        Cast.awaitTogether(all);
+        TestPeers.awaitConverged(all);
 
-        network.partAfter(2);
+        network.partitionAfter(2);
         var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         all[0].awaitNames(List.of("java1", "go2"), Duration.ofSeconds(seconds));
         all[2].awaitNames(List.of("java3", "go4"), Duration.ofSeconds(seconds));
@@ -65,7 +65,7 @@ class FaultyNetworkTest {
         all[0].program().expectNone("nothing to tell", left);
         network.heal();
 
-        Cast.awaitOnly(Duration.ofSeconds(10), all);
+        TestPeers.awaitOnly(Duration.ofSeconds(10), all);
     }
 
     @Test
@@ -73,12 +73,12 @@ class FaultyNetworkTest {
         var network = network(2);
         var first = java(network, 1, Map.of());
         var second = java(network, 2, Map.of("GDD_MEM_SEED", network.address(1) + ":" + PORT));
-        Cast.awaitTogether(first, second);
+        TestPeers.awaitConverged(first, second);
 
         network.blockDatagrams(2);
 
         first.expect("log\t.*java2.*over TCP but not over UDP.*");
-        assertThat(first.program().told(GONE)).isEmpty();
+        assertThat(first.program().matchingLines(GONE)).isEmpty();
     }
 
     @Test
@@ -86,22 +86,23 @@ class FaultyNetworkTest {
         var network = network(2);
         var java = java(network, 1, Map.of("GDD_MEM_COMPRESSION", "false"));
         var go = go(network, 2, "-profile", "lan", "-join", network.address(1) + ":" + PORT);
-        Cast.awaitTogether(java, go);
+        TestPeers.awaitConverged(java, go);
 
         network.unplug(2);
-        var words = "datagram go2 " + "x".repeat(1000);
+        var command = "datagram go2 " + "x".repeat(1000);
         for (var i = 0; i < 5_000; i++) {
-            java.tell(words);
+            java.send(command);
         }
-        assertThat(java.ask("stats", "stats").get(1))
+        assertThat(java.request("stats", "stats").get(1))
                 .containsPattern("SEND_BUFFER_FULL=[1-9]")
                 .contains("DEFECT=0");
         network.plug(2);
 
         // Suspects are listed too, so the lists do not show that the link works again.
-        eventually(Duration.ofSeconds(10), () -> java.ask("ping go2", "pinged").contains("true"));
-        Cast.awaitOnly(Duration.ofSeconds(10), java, go);
-        java.tell("stream go2 hello");
+        eventually(
+                Duration.ofSeconds(10), () -> java.request("ping go2", "pinged").contains("true"));
+        TestPeers.awaitOnly(Duration.ofSeconds(10), java, go);
+        java.send("stream go2 hello");
         go.expect("message\thello");
     }
 

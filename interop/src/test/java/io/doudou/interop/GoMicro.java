@@ -19,8 +19,8 @@ enum GoMicro {
     private static final String PATH_1 = "github.com/micro/go-micro";
 
     /** The command that runs a role: {@code serve -name greeter}. */
-    List<String> command(String part, String... arguments) {
-        var command = new ArrayList<>(List.of(program().toString(), part));
+    List<String> command(String role, String... arguments) {
+        var command = new ArrayList<>(List.of(program().toString(), role));
         command.addAll(Arrays.asList(arguments));
         return command;
     }

@@ -27,7 +27,7 @@ import java.util.concurrent.CountDownLatch;
 /** Programs of go-micro and Java services call each other at fixed addresses. */
 class GoMicroCallsTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private static Routes greeter() {
         return Routes.of("greeter", GoMicroCallsTest.class)
@@ -54,23 +54,23 @@ class GoMicroCallsTest {
 
     /** A program of go-micro that calls a Java service. */
     private Program callerOf(Routes service, GoMicro release, String... more) {
-        var arguments = new ArrayList<>(List.of("-address", cast.serving(service)));
+        var arguments = new ArrayList<>(List.of("-address", programs.serving(service)));
         arguments.addAll(List.of(more));
-        return cast.go(release, "call", arguments.toArray(String[]::new)).ready();
+        return programs.go(release, "call", arguments.toArray(String[]::new)).ready();
     }
 
     private ServiceClient clientOf(Program... greeters) {
-        return cast.clientOf(
-                Arrays.stream(greeters).map(MicroCast::addressOf).toArray(String[]::new));
+        return programs.clientOf(
+                Arrays.stream(greeters).map(TestPrograms::addressOf).toArray(String[]::new));
     }
 
     @ParameterizedTest
     @EnumSource
     void aGoMicroClientCallsAJavaService(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John");
-        caller.tell("Greeter.Hello Jürgen");
+        caller.send("Greeter.Hello Jürgen");
         caller.expect("answer\tHello Jürgen");
     }
 
@@ -78,7 +78,7 @@ class GoMicroCallsTest {
     @EnumSource
     void metadataOfAProgramOfGoMicroReachTheHandler(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.tell("Greeter.Hello me");
+        caller.send("Greeter.Hello me");
         caller.expect("answer\tHello john");
     }
 
@@ -86,11 +86,11 @@ class GoMicroCallsTest {
     @EnumSource
     void faultsReachAProgramOfGoMicroWithCodeIdAndDetail(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.tell("Greeter.Hello nobody");
+        caller.send("Greeter.Hello nobody");
         caller.expect("error\t404\tgreeter\tthere is <nobody>");
-        caller.tell("Greeter.Nope John");
+        caller.send("Greeter.Nope John");
         caller.expect("error\t.*\trpc: can't find method Nope");
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John");
     }
 
@@ -98,16 +98,16 @@ class GoMicroCallsTest {
     @EnumSource
     void aHandlerThatTakesTooLongIsATimeoutForAProgramOfGoMicro(GoMicro release) {
         var caller = callerOf(greeter(), release, "-timeout", "300ms");
-        caller.tell("Greeter.Wait John");
+        caller.send("Greeter.Wait John");
         caller.expect("error\t(408|504|500)\t.*");
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John");
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaClientCallsAGoMicroService(GoMicro release) {
-        var client = clientOf(cast.greeter(release));
+        var client = clientOf(programs.greeter(release));
         assertThat(GreeterNode.hello(client, "John")).isEqualTo("Hello John");
         assertThat(GreeterNode.hello(client, "Jürgen")).isEqualTo("Hello Jürgen");
         var scope = CallScope.NONE.with("X-User-Id", "ann");
@@ -118,7 +118,7 @@ class GoMicroCallsTest {
     @ParameterizedTest
     @EnumSource
     void aGoMicroServiceRespondsToEachOfManyQuickCalls(GoMicro release) {
-        var client = clientOf(cast.greeter(release, "-lag", "20ms"));
+        var client = clientOf(programs.greeter(release, "-lag", "20ms"));
         var limited = CallScope.NONE.within(Duration.ofSeconds(20), Ticker.system());
         for (int i = 0; i < 100; i++) {
             var name = "caller " + i;
@@ -130,7 +130,7 @@ class GoMicroCallsTest {
     @ParameterizedTest
     @EnumSource
     void errorsOfAServiceOfGoMicroAreFaults(GoMicro release) {
-        var client = clientOf(cast.greeter(release));
+        var client = clientOf(programs.greeter(release));
         assertThatThrownBy(() -> GreeterNode.hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "http.404", "there is <nobody>").with("id", "greeter"));
         var nope = Procedures.call("Greeter.Nope").body("request", TEXTS, Map.of());
@@ -142,15 +142,15 @@ class GoMicroCallsTest {
     @ParameterizedTest
     @EnumSource
     void noCallFailsWhenOneOfTwoNodesOfGoMicroIsKilledOrStopped(GoMicro release) throws Exception {
-        var killed = cast.greeter(release);
-        var stopped = cast.greeter(release);
-        var client = clientOf(killed, stopped, cast.greeter(release));
+        var killed = programs.greeter(release);
+        var stopped = programs.greeter(release);
+        var client = clientOf(killed, stopped, programs.greeter(release));
         try (var calls = new SteadyCalls(repeatable -> GreeterNode.hello(client, "x"), 100)) {
-            calls.go(100);
+            calls.awaitCalls(100);
             killed.kill();
-            calls.go(100);
+            calls.awaitCalls(100);
             stopped.signal("TERM");
-            calls.go(100);
+            calls.awaitCalls(100);
             calls.finish();
             assertThat(calls.made()).isGreaterThanOrEqualTo(300);
             assertThat(calls.failed()).isEmpty();

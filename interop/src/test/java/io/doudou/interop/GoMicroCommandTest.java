@@ -21,11 +21,11 @@ class GoMicroCommandTest {
     private static final String GATEWAY = "127.0.0.1:8080";
 
     private final List<Program> programs = new ArrayList<>();
-    private LonelyHost host;
+    private IsolatedHost host;
 
     @BeforeEach
     void open() {
-        host = LonelyHost.open();
+        host = IsolatedHost.open();
         var settings = List.of("env", "GDD_REGISTRY=mdns", "GDD_PORT=0", "GDD_HOST=127.0.0.1");
         var command = new ArrayList<>(settings);
         command.addAll(Program.java(GreeterNode.class, "-Xmx128m"));
@@ -43,17 +43,17 @@ class GoMicroCommandTest {
 
     @Test
     void itListsAndDescribesAJavaService() {
-        awaitSaid("greeter", "services");
-        assertThat(awaitSaid("Greeter.Hello", "describe", "greeter"))
+        awaitOutput("greeter", "services");
+        assertThat(awaitOutput("Greeter.Hello", "describe", "greeter"))
                 .contains("\"type\": \"HelloRequest\"", "\"name\": \"name\"")
                 .contains("\"protocol\": \"mucp\"", "\"address\": \"127.0.0.1:");
     }
 
     @Test
     void itCallsAJavaService() {
-        awaitSaid(HELLO, "call", "greeter", "Greeter.Hello", "{\"name\":\"John\"}");
-        awaitSaid("\"greeting\": \"Hello John of Java\"", "greeter", "hello", "--name", "John");
-        awaitSaid("can't find method", "call", "greeter", "Greeter.Nope");
+        awaitOutput(HELLO, "call", "greeter", "Greeter.Hello", "{\"name\":\"John\"}");
+        awaitOutput("\"greeting\": \"Hello John of Java\"", "greeter", "hello", "--name", "John");
+        awaitOutput("can't find method", "call", "greeter", "Greeter.Nope");
     }
 
     @Test
@@ -66,7 +66,7 @@ class GoMicroCommandTest {
 
     @Test
     void aModelFindsAJavaServiceAmongItsTools() {
-        awaitSaid("greeter.Greeter.Hello", "mcp", "list");
+        awaitOutput("greeter.Greeter.Hello", "mcp", "list");
         start("tools", micro("mcp", "serve", "--address", GATEWAY));
         assertThat(awaitFetched("greeter.Greeter.Hello", "/mcp/tools"))
                 .contains("\"properties\":{\"name\":{");
@@ -75,7 +75,7 @@ class GoMicroCommandTest {
     }
 
     /** Retries, because on a busy machine the first look-up may miss a node. */
-    private String awaitSaid(String wanted, String... command) {
+    private String awaitOutput(String wanted, String... command) {
         return await(wanted, micro(command));
     }
 
@@ -87,17 +87,17 @@ class GoMicroCommandTest {
     }
 
     private String await(String wanted, List<String> command) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
+        var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         while (true) {
-            var said = CommandResult.of(host.on(command)).output();
-            if (said.contains(wanted)) {
-                return said;
+            var output = CommandResult.of(host.on(command)).output();
+            if (output.contains(wanted)) {
+                return output;
             }
-            assertThat(System.nanoTime() - until).as(said + " instead of " + wanted).isNegative();
+            assertThat(System.nanoTime() - until).as(output + " instead of " + wanted).isNegative();
         }
     }
 
-    private static List<String> micro(String... words) {
+    private static List<String> micro(String... arguments) {
         var program =
                 new GoBuild("micro")
                         .folder("micro")
@@ -106,7 +106,7 @@ class GoMicroCommandTest {
         // It writes files to its home directory.
         var home = "HOME=" + program.getParent();
         var command = new ArrayList<>(List.of("env", home, program.toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return command;
     }
 

@@ -35,19 +35,19 @@ import java.util.concurrent.CountDownLatch;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GoMicroMessagesTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private final Parcels parcels = new Parcels();
 
     private Program caller(GoMicro release, String pair, String type) {
-        var address = cast.serving(parcels.routes());
-        return cast.go(release, "parcels", "-address", address, "-pair", pair, "-type", type)
+        var address = programs.serving(parcels.routes());
+        return programs.go(release, "parcels", "-address", address, "-pair", pair, "-type", type)
                 .ready();
     }
 
     private ServiceClient clientOf(GoMicro release) {
-        var node = "mucp://" + MicroCast.addressOf(cast.greeter(release));
-        return cast.application(Map.of("PARCELS_V1", node)).client("parcels.v1");
+        var node = "mucp://" + TestPrograms.addressOf(programs.greeter(release));
+        return programs.application(Map.of("PARCELS_V1", node)).client("parcels.v1");
     }
 
     @ParameterizedTest
@@ -61,7 +61,7 @@ class GoMicroMessagesTest {
             GoMicro release, String pair, String type) {
         var caller = caller(release, pair, type);
 
-        caller.tell("card 4711 1200");
+        caller.send("card 4711 1200");
         caller.expect("ticket\t1200");
         assertThat(parcels.kept().get(1200L))
                 .isEqualTo(
@@ -71,21 +71,21 @@ class GoMicroMessagesTest {
                                 "STATE_ON_ITS_WAY",
                                 Optional.of(new Payment("4711", 0)),
                                 Optional.empty()));
-        caller.tell("get 1200");
+        caller.send("get 1200");
         caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0\t0");
-        caller.tell("get 0");
+        caller.send("get 0");
         caller.expect("parcel\t\t0\tSTATE_NEW\t\t0\t0");
     }
 
     @Test
     void aProgramInGoReadsMessagesWithAOneofFromRoutes() {
-        var address = cast.serving(parcels.routes());
-        var caller = cast.go(GoMicro.MICRO5, "rest", "-address", address).ready();
-        caller.tell("card 4711 1200");
+        var address = programs.serving(parcels.routes());
+        var caller = programs.go(GoMicro.MICRO5, "rest", "-address", address).ready();
+        caller.send("card 4711 1200");
         caller.expect("ticket\t1200");
-        caller.tell("get 1200");
+        caller.send("get 1200");
         caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0");
-        caller.tell("get 0");
+        caller.send("get 0");
         caller.expect("parcel\t\t0\tSTATE_NEW\t\t0");
     }
 
@@ -93,21 +93,21 @@ class GoMicroMessagesTest {
     @CsvSource({"MICRO5, mucp", "MICRO5, grpc", "MICRO1, mucp"})
     void nilSlicesAndMapsOfStructsAreEmptyLists(GoMicro release, String pair) {
         var caller = caller(release, pair, "application/json");
-        caller.tell("pack");
+        caller.send("pack");
         caller.expect("bag\t0\t0\t0");
     }
 
     @ParameterizedTest
     @EnumSource
-    void aProgramInGoHearsThatItsCallTookTooLong(GoMicro release) {
-        var service = cast.application(Map.of("GDD_HTTP_REQUEST_TIMEOUT", "100ms"));
+    void aGoClientGets408WhenItsCallTimesOut(GoMicro release) {
+        var service = programs.application(Map.of("GDD_HTTP_REQUEST_TIMEOUT", "100ms"));
         var waiting =
                 Route.of("Send", "POST", "/send", GoMicroMessagesTest::waitForEver)
                         .procedure("Parcels.Send", Passing.BODY);
         service.serve(Routes.of("parcels.v1", Parcels.class).route(waiting)).start();
         var address = URI.create(service.address()).getAuthority();
-        var caller = cast.go(release, "parcels", "-address", address).ready();
-        caller.tell("card 4711 5");
+        var caller = programs.go(release, "parcels", "-address", address).ready();
+        caller.send("card 4711 5");
         caller.expect("error\t408\tparcels.v1\tThe request was not done in time.");
     }
 
@@ -120,7 +120,7 @@ class GoMicroMessagesTest {
     @EnumSource
     void messagesInGoStreamToAJavaServiceAndBack(GoMicro release) {
         var caller = caller(release, "mucp", "application/json");
-        caller.tell("many 85 0 95");
+        caller.send("many 85 0 95");
         caller.expect("ticket\t85");
         caller.expect("ticket\t0");
         caller.expect("ticket\t95");

@@ -19,17 +19,17 @@ import java.util.Map;
 @Timeout(300)
 class GoMicroProtobufTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private Program caller(GoMicro release, String type) {
-        var address = cast.serving(Speaker.routes());
-        return cast.go(release, "speak", "-address", address, "-type", type).ready();
+        var address = programs.serving(Speaker.routes());
+        return programs.go(release, "speak", "-address", address, "-type", type).ready();
     }
 
     private ServiceClient clientOf(GoMicro release) {
-        var node = "mucp://" + MicroCast.addressOf(cast.greeter(release));
+        var node = "mucp://" + TestPrograms.addressOf(programs.greeter(release));
         var settings = Map.of("GREETER", node, "GDD_RPC_CODEC", "protobuf");
-        return cast.application(settings).client("greeter");
+        return programs.application(settings).client("greeter");
     }
 
     @ParameterizedTest
@@ -43,11 +43,11 @@ class GoMicroProtobufTest {
     })
     void aGoMicroClientCallsAJavaServiceInProtobuf(GoMicro release, String type) {
         var caller = caller(release, type);
-        caller.tell("hello Jürgen");
+        caller.send("hello Jürgen");
         caller.expect("answer\tHello Jürgen");
-        caller.tell("hello nobody");
+        caller.send("hello nobody");
         caller.expect("error\t404\tgreeter\tthere is <nobody>");
-        caller.tell("turn Person id name");
+        caller.send("turn Person id name");
         caller.expect("answer\tPerson!\t3\tSYNTAX_PROTO3");
     }
 
@@ -55,7 +55,7 @@ class GoMicroProtobufTest {
     @EnumSource
     void messagesWithinMessagesReachAJavaServiceAndComeBack(GoMicro release) {
         var caller = caller(release, "application/protobuf");
-        caller.tell("turn Person id name");
+        caller.send("turn Person id name");
         caller.expect("answer\tPerson!\t3\tSYNTAX_PROTO3");
         caller.expect("field\tname\t-1\tTYPE_INT32\tfalse");
         caller.expect("field\tid\t0\tTYPE_INT32\ttrue");
@@ -70,7 +70,7 @@ class GoMicroProtobufTest {
     })
     void aJavaServiceStreamsInProtobufToAProgramOfGoMicro(GoMicro release, String type) {
         var caller = caller(release, type);
-        caller.tell("count 10");
+        caller.send("count 10");
         for (int i = 1; i <= 10; i++) {
             caller.expect("answer\t" + i);
         }

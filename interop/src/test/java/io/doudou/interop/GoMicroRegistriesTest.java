@@ -23,42 +23,42 @@ import java.util.concurrent.TimeUnit;
 class GoMicroRegistriesTest {
 
     /** Matches each line that mentions go-micro's gRPC client or server. */
-    private static final String PAIR_OF_GRPC = "(?m)^.*\\bgrpc(client|server)\\b.*\\n";
+    private static final String GRPC_LINES = "(?m)^.*\\bgrpc(client|server)\\b.*\\n";
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
-    private SystemHost.Kind kind;
-    @AutoClose private SystemHost server;
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
+    private ExternalServer.Kind kind;
+    @AutoClose private ExternalServer server;
 
-    private void start(SystemHost.Kind wanted) {
+    private void start(ExternalServer.Kind wanted) {
         kind = wanted;
-        server = SystemHost.start(wanted);
+        server = ExternalServer.start(wanted);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ETCD", "ZOOKEEPER"})
-    void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(SystemHost.Kind wanted) {
+    void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(ExternalServer.Kind wanted) {
         start(wanted);
-        cast.application(settings()).serve(GreeterNode.greeter()).start();
+        programs.application(settings()).serve(GreeterNode.greeter()).start();
         var lookup = go("lookup").ready();
-        lookup.tell("watch greeter");
+        lookup.send("watch greeter");
         lookup.expect("watching\tgreeter");
-        var other = cast.application(settings()).serve(GreeterNode.greeter()).start();
+        var other = programs.application(settings()).serve(GreeterNode.greeter()).start();
         lookup.expect("create\tgreeter-.*");
         other.close();
         lookup.expect("delete\tgreeter-.*");
-        lookup.tell("lookup greeter");
+        lookup.send("lookup greeter");
         assertThat(lookup.expect("node\t.*"))
                 .contains("\tlatest\t", "\"protocol\":\"mucp\"")
                 .contains("\"registry\":\"" + kind.registry() + "\"");
 
         var caller = go("call").ready();
-        caller.tell("Greeter.Hello John");
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John of Java");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ETCD", "ZOOKEEPER"})
-    void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(SystemHost.Kind wanted) throws Exception {
+    void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(ExternalServer.Kind wanted) throws Exception {
         start(wanted);
         var ready = go("serve").expect("ready\t.*").split("\t");
         var settings = Settings.load(new String[0], settings(), Path.of("target"));
@@ -72,16 +72,16 @@ class GoMicroRegistriesTest {
             assertThat(registry.lookup("greeter")).isEqualTo(found);
         }
         var call = Procedures.call("Greeter.Hello").body("request", TEXTS, Map.of("name", "John"));
-        var client = cast.application(settings()).client("greeter");
+        var client = programs.application(settings()).client("greeter");
         assertThat(client.json(call, TEXTS)).containsEntry("greeting", "Hello John");
     }
 
-    private Program go(String part) {
-        var program = kind == SystemHost.Kind.ETCD ? withEtcd() : withZooKeeper();
+    private Program go(String role) {
+        var program = kind == ExternalServer.Kind.ETCD ? withEtcd() : withZooKeeper();
         var domain = kind.registry() + ":" + server.address();
-        return cast.start(
-                kind.registry() + "-" + part,
-                List.of(program.program().toString(), part, "-domain", domain));
+        return programs.start(
+                kind.registry() + "-" + role,
+                List.of(program.program().toString(), role, "-domain", domain));
     }
 
     /**
@@ -90,7 +90,7 @@ class GoMicroRegistriesTest {
      */
     private static GoBuild withEtcd() {
         return new GoBuild("micro5-etcd")
-                .folder("micro5", source -> source.replaceAll(PAIR_OF_GRPC, ""));
+                .folder("micro5", source -> source.replaceAll(GRPC_LINES, ""));
     }
 
     private static GoBuild withZooKeeper() {

@@ -30,22 +30,23 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(300)
 class GoMicroStreamsTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     /** A program of go-micro that calls the streams of a Java service. */
     private Program caller(GoMicro release) {
-        return cast.go(release, "stream", "-address", cast.serving(GreeterNode.greeter())).ready();
+        return programs.go(release, "stream", "-address", programs.serving(GreeterNode.greeter()))
+                .ready();
     }
 
     private ServiceClient clientOf(Program greeter) {
-        return cast.clientOf(MicroCast.addressOf(greeter));
+        return programs.clientOf(TestPrograms.addressOf(greeter));
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaServiceStreamsToAProgramOfGoMicro(GoMicro release) {
         var caller = caller(release);
-        caller.tell("count 10");
+        caller.send("count 10");
         for (int i = 1; i <= 10; i++) {
             caller.expect("answer\t" + i);
         }
@@ -56,12 +57,12 @@ class GoMicroStreamsTest {
     @EnumSource
     void aJavaServiceChatsWithAProgramOfGoMicro(GoMicro release) {
         var caller = caller(release);
-        caller.tell("chat a b c d e f g h i j bye");
+        caller.send("chat a b c d e f g h i j bye");
         for (var name : "abcdefghij".split("")) {
             caller.expect("answer\tHello " + name);
         }
         caller.expect("end");
-        caller.tell("chat a no");
+        caller.send("chat a no");
         caller.expect("answer\tHello a");
         caller.expect("error\t403\tgreeter\tI will not");
     }
@@ -70,21 +71,21 @@ class GoMicroStreamsTest {
     @ParameterizedTest
     @EnumSource
     void aJavaClientChatsWithAServiceOfGoMicro(GoMicro release) {
-        var client = clientOf(cast.greeter(release));
+        var client = clientOf(programs.greeter(release));
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(names), TEXTS)) {
             for (int i = 0; i < 10; i++) {
                 names.add("x" + i);
-                assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
+                assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
             }
             names.add("bye");
-            assertThat(answers.next()).isNull();
+            assertThat(responses.next()).isNull();
         }
         // A new queue: the thread of the first call may still be waiting on the old one.
         var more = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(more), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(more), TEXTS)) {
             more.add("no");
-            assertThatThrownBy(answers::next)
+            assertThatThrownBy(responses::next)
                     .isInstanceOfSatisfying(
                             Fault.class, fault -> assertThat(fault.status()).isEqualTo(403))
                     .hasMessageContaining("I will not");
@@ -94,14 +95,14 @@ class GoMicroStreamsTest {
     @ParameterizedTest
     @EnumSource
     void aJavaClientNoticesThatTheServiceWasKilled(GoMicro release) {
-        var service = cast.greeter(release);
+        var service = programs.greeter(release);
         var client = clientOf(service);
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             service.kill();
-            assertThatThrownBy(answers::next).isInstanceOf(Unknown.class);
+            assertThatThrownBy(responses::next).isInstanceOf(Unknown.class);
         }
     }
 
@@ -114,8 +115,8 @@ class GoMicroStreamsTest {
                         .route(
                                 Procedures.clientStream(
                                         "Greeter.Chat", request -> await(request, left)));
-        var caller = cast.go(release, "stream", "-address", cast.serving(routes)).ready();
-        caller.tell("chat a");
+        var caller = programs.go(release, "stream", "-address", programs.serving(routes)).ready();
+        caller.send("chat a");
         caller.expectNone("(answer|error)\t.*", Duration.ofMillis(500));
         caller.kill();
         left.await();
@@ -135,15 +136,15 @@ class GoMicroStreamsTest {
     @DisplayName("go-micro 17.D9: a service that stops says so, and one that is killed is noticed")
     @ParameterizedTest
     @CsvSource({"MICRO5, KILLED", "MICRO5, FINISHED", "MICRO1, KILLED", "MICRO1, FINISHED"})
-    void aProgramOfGoMicroHearsOfTheEndOfAJavaService(GoMicro release, End end) {
+    void aGoMicroClientNoticesThatAJavaServiceEnded(GoMicro release, End end) {
         var settings = Map.of("GDD_PORT", "0", "GDD_GRACE_TIMEOUT", "100ms");
-        var service = cast.java(GreeterNode.class, settings, "serve");
-        var address = URI.create(MicroCast.addressOf(service)).getAuthority();
-        var caller = cast.go(release, "stream", "-address", address).ready();
-        caller.tell("chat a wait");
+        var service = programs.java(GreeterNode.class, settings, "serve");
+        var address = URI.create(TestPrograms.addressOf(service)).getAuthority();
+        var caller = programs.go(release, "stream", "-address", address).ready();
+        caller.send("chat a wait");
         caller.expect("answer\tHello a");
 
-        end.of(service);
+        end.applyTo(service);
 
         caller.expect(end == End.KILLED ? "error\t.*" : "error\t503\tgreeter\tThe server stops.");
     }
@@ -151,7 +152,7 @@ class GoMicroStreamsTest {
     @ParameterizedTest
     @EnumSource(names = "MICRO1")
     void aServiceOfGoMicroStreamsToAJavaClient(GoMicro release) {
-        var client = clientOf(cast.greeter(release));
+        var client = clientOf(programs.greeter(release));
 
         try (var numbers = client.items(GreeterNode.counting(10), TEXTS)) {
             for (int i = 1; i <= 10; i++) {

@@ -37,7 +37,7 @@ final class GreeterNode {
             }
             application.start();
             report("ready\t" + application.address());
-            Commands.obey(line -> report(answer(application.client("greeter"), line)));
+            Commands.readEach(line -> report(execute(application.client("greeter"), line)));
         }
     }
 
@@ -66,7 +66,7 @@ final class GreeterNode {
     /** Greets each name; ignores {@code wait}, ends at {@code bye}, and fails at {@code no}. */
     static Response chat(Request request) {
         var names = Input.of(request).items("names", TEXTS);
-        Source<Map<String, String>> answers =
+        Source<Map<String, String>> responses =
                 Source.from(
                         sink -> {
                             for (var name : names) {
@@ -80,7 +80,7 @@ final class GreeterNode {
                                 }
                             }
                         });
-        return Response.items(request, TEXTS, answers);
+        return Response.items(request, TEXTS, responses);
     }
 
     static Map<String, String> greeting(String text) {
@@ -116,7 +116,7 @@ final class GreeterNode {
                         }));
     }
 
-    private static String answer(ServiceClient greeter, String line) {
+    private static String execute(ServiceClient greeter, String line) {
         try {
             return line.equals("footprint")
                     ? Footprint.now().line()

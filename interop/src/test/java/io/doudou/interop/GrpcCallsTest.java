@@ -55,7 +55,7 @@ class GrpcCallsTest {
                     .procedure("Greeter.Chat", "HelloRequest", "HelloResponse")
                     .build();
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private final CountDownLatch interrupted = new CountDownLatch(1);
 
@@ -108,56 +108,56 @@ class GrpcCallsTest {
 
     /** A program of grpc-go that calls this service. */
     private Program caller(String... more) {
-        var arguments = new ArrayList<>(List.of("-address", cast.serving(greeter())));
+        var arguments = new ArrayList<>(List.of("-address", programs.serving(greeter())));
         arguments.addAll(List.of(more));
-        return cast.grpc("call", arguments.toArray(String[]::new)).ready();
+        return programs.grpc("call", arguments.toArray(String[]::new)).ready();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Greeter", "greeter.Greeter", "any.other.package.Greeter"})
     void aGrpcGoClientCallsAJavaService(String service) {
         var caller = caller("-service", service);
-        caller.tell("Hello John");
+        caller.send("Hello John");
         caller.expect("answer\tHello John");
-        caller.tell("Hello Jürgen");
+        caller.send("Hello Jürgen");
         caller.expect("answer\tHello Jürgen");
-        caller.tell("Hello " + "x".repeat(60_000));
+        caller.send("Hello " + "x".repeat(60_000));
         caller.expect("answer\tHello x{60000}");
     }
 
     @Test
     void metadataReachTheHandler() {
         var caller = caller();
-        caller.tell("Hello me");
+        caller.send("Hello me");
         caller.expect("answer\tHello john");
-        caller.tell("Hello token");
+        caller.send("Hello token");
         caller.expect("answer\tHello AP8");
     }
 
     @Test
     void faultsHaveStatusDetailCodeAndProblems() {
         var caller = caller();
-        caller.tell("Hello nobody");
+        caller.send("Hello nobody");
         caller.expect("error\tNotFound\tthere is <nobody> at 100 %\tgreeter/greeter.unknown\t");
-        caller.tell("Hello invalid");
+        caller.send("Hello invalid");
         caller.expect("error\tInvalidArgument\tIt is not valid.\tgreeter/greeter.invalid\tname");
-        caller.tell("Nope John");
+        caller.send("Nope John");
         caller.expect("error\tUnimplemented\tThere is no procedure .*");
-        caller.tell("Hello John");
+        caller.send("Hello John");
         caller.expect("answer\tHello John");
     }
 
     @Test
     void compressedMessagesAreDecompressed() {
         var caller = caller();
-        caller.tell("gzip " + "John".repeat(10_000));
+        caller.send("gzip " + "John".repeat(10_000));
         caller.expect("answer\tHello (John){10000}");
     }
 
     @Test
     void aCallThatTakesTooLongEndsAtTheDeadlineOfItsCaller() throws InterruptedException {
         var caller = caller("-timeout", "300ms");
-        caller.tell("Wait John");
+        caller.send("Wait John");
         caller.expect("error\tDeadlineExceeded\t.*");
         interrupted.await();
     }
@@ -165,38 +165,38 @@ class GrpcCallsTest {
     @Test
     void streamsGoBothWays() {
         var caller = caller();
-        caller.tell("count 3");
+        caller.send("count 3");
         caller.expect("answer\t1");
         caller.expect("answer\t2");
         caller.expect("answer\t3");
         caller.expect("end");
-        caller.tell("chat John Ann bye");
+        caller.send("chat John Ann bye");
         caller.expect("answer\tHello John");
         caller.expect("answer\tHello Ann");
         caller.expect("end");
-        caller.tell("join John Ann Eve");
+        caller.send("join John Ann Eve");
         caller.expect("answer\tHello John\\+Ann\\+Eve");
-        caller.tell("chat John no");
+        caller.send("chat John no");
         caller.expect("answer\tHello John");
         caller.expect("error\tPermissionDenied\tI will not\t.*/no\t");
-        caller.tell("cancel John");
+        caller.send("cancel John");
         caller.expect("cancelled");
-        caller.tell("Hello John");
+        caller.send("Hello John");
         caller.expect("answer\tHello John");
     }
 
     @ParameterizedTest
     @EnumSource
     void goMicrosGrpcClientCallsAJavaService(GoMicro release) {
-        var address = cast.serving(greeter());
-        var caller = cast.go(release, "call", "-address", address, "-pair", "grpc").ready();
-        caller.tell("Greeter.Hello John");
+        var address = programs.serving(greeter());
+        var caller = programs.go(release, "call", "-address", address, "-pair", "grpc").ready();
+        caller.send("Greeter.Hello John");
         caller.expect("answer\tHello John");
-        caller.tell("Greeter.Hello me");
+        caller.send("Greeter.Hello me");
         caller.expect("answer\tHello john");
-        caller.tell("Greeter.Hello nobody");
+        caller.send("Greeter.Hello nobody");
         caller.expect("error\t404\tgreeter\tthere is <nobody> at 100 %");
-        caller.tell("Greeter.Nope John");
+        caller.send("Greeter.Nope John");
         caller.expect("error\t501\t.*");
     }
 
@@ -206,9 +206,10 @@ class GrpcCallsTest {
 
     private ServiceClient clientOf(Map<String, String> settings, Program... greeters) {
         var all = new HashMap<>(settings);
-        var addresses = Arrays.stream(greeters).map(each -> "grpc://" + MicroCast.addressOf(each));
+        var addresses =
+                Arrays.stream(greeters).map(each -> "grpc://" + TestPrograms.addressOf(each));
         all.put("GREETER", addresses.collect(Collectors.joining(",")));
-        return cast.application(all).client("greeter");
+        return programs.application(all).client("greeter");
     }
 
     private void expectResponsesOf(ServiceClient greeter) {
@@ -219,7 +220,7 @@ class GrpcCallsTest {
     @ParameterizedTest
     @EnumSource
     void aJavaClientCallsGoMicrosGrpcServer(GoMicro release) {
-        var client = clientOf(cast.greeter(release, "-pair", "grpc"));
+        var client = clientOf(programs.greeter(release, "-pair", "grpc"));
         expectResponsesOf(client);
         assertThatThrownBy(() -> GreeterNode.hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "http.404", "there is <nobody>").with("id", "greeter"));
@@ -237,7 +238,7 @@ class GrpcCallsTest {
 
     @Test
     void aJavaClientCallsAGrpcGoService() {
-        var client = clientOf(cast.grpc("serve"));
+        var client = clientOf(programs.grpc("serve"));
         assertThat(hello(client, "John")).isEqualTo("Hello John");
         assertThat(hello(client, "Jürgen")).isEqualTo("Hello Jürgen");
         assertThat(hello(client, "x".repeat(200_000))).isEqualTo("Hello " + "x".repeat(200_000));
@@ -247,7 +248,7 @@ class GrpcCallsTest {
 
     @Test
     void metadataInBytesTravelAsTheirBase64() {
-        var client = clientOf(cast.grpc("serve"));
+        var client = clientOf(programs.grpc("serve"));
         var scope = CallScope.NONE.with("x-token-bin", "AP8=");
         assertThat(scope.call(() -> hello(client, "token"))).isEqualTo("Hello [00ff]");
     }
@@ -262,7 +263,7 @@ class GrpcCallsTest {
 
     @Test
     void aJavaClientStreamsBothWaysWithAServiceOfGrpcGo() {
-        var client = clientOf(cast.grpc("serve"));
+        var client = clientOf(programs.grpc("serve"));
         var count = streaming("Count").body("request", TEXTS, Map.of("name", "1000"));
         try (var numbers = client.items(count, TEXTS)) {
             for (int i = 1; i <= 1000; i++) {
@@ -273,8 +274,8 @@ class GrpcCallsTest {
         var join = streaming("Join").items("names", TEXTS, names("John", "Ann"));
         assertThat(client.json(join, TEXTS)).isEqualTo(GreeterNode.greeting("Hello John+Ann"));
         var chat = streaming("Chat").items("names", TEXTS, names("John", "Ann", "bye"));
-        try (var answers = client.items(chat, TEXTS)) {
-            assertThat(answers)
+        try (var responses = client.items(chat, TEXTS)) {
+            assertThat(responses)
                     .containsExactly(
                             GreeterNode.greeting("Hello John"), GreeterNode.greeting("Hello Ann"));
         }
@@ -282,7 +283,7 @@ class GrpcCallsTest {
 
     @Test
     void aServiceOfGrpcGoRefusesAStreamAtItsBeginAndLater() {
-        var client = clientOf(cast.grpc("serve"));
+        var client = clientOf(programs.grpc("serve"));
         var count = streaming("Count").body("request", TEXTS, Map.of("name", "many"));
         assertThatThrownBy(() -> client.items(count, TEXTS))
                 .isEqualTo(new Fault(400, "http.400", "no number"));
@@ -290,16 +291,16 @@ class GrpcCallsTest {
         var join = streaming("Join").items("names", TEXTS, names("John", "no", "Ann"));
         assertThatThrownBy(() -> client.json(join, TEXTS)).isEqualTo(refusal);
         var chat = streaming("Chat").items("names", TEXTS, names("John", "no"));
-        try (var answers = client.items(chat, TEXTS)) {
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello John"));
-            assertThatThrownBy(answers::next).isEqualTo(refusal);
+        try (var responses = client.items(chat, TEXTS)) {
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello John"));
+            assertThatThrownBy(responses::next).isEqualTo(refusal);
         }
         assertThat(hello(client, "John")).isEqualTo("Hello John");
     }
 
     @Test
     void aServiceOfGrpcGoNoticesThatAJavaClientHasLeftAStream() {
-        var greeter = cast.grpc("serve");
+        var greeter = programs.grpc("serve");
         var client = clientOf(greeter);
         Source<Map<String, String>> silent =
                 Source.from(
@@ -308,8 +309,8 @@ class GrpcCallsTest {
                             new CountDownLatch(1).await();
                         });
         var chat = streaming("Chat").items("names", TEXTS, silent);
-        try (var answers = client.items(chat, TEXTS)) {
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello John"));
+        try (var responses = client.items(chat, TEXTS)) {
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello John"));
         }
         greeter.expect("over");
         assertThat(hello(client, "John")).isEqualTo("Hello John");
@@ -317,7 +318,7 @@ class GrpcCallsTest {
 
     @Test
     void errorsOfAServiceOfGrpcGoAreFaults() {
-        var client = clientOf(cast.grpc("serve"));
+        var client = clientOf(programs.grpc("serve"));
         assertThatThrownBy(() -> hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "greeter.unknown", "there is <nobody>"));
         var nope = Procedures.call("Greeter.Nope").body("request", TEXTS, Map.of());
@@ -331,8 +332,8 @@ class GrpcCallsTest {
     }
 
     @Test
-    void aServiceOfGrpcGoHearsHowLongAJavaClientWaits() {
-        var greeter = cast.grpc("serve");
+    void aGrpcGoServiceReceivesTheDeadlineOfAJavaClient() {
+        var greeter = programs.grpc("serve");
         var client = clientOf(greeter);
         var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
         // Either side may notice the deadline first; the service then responds with a fault.
@@ -344,12 +345,12 @@ class GrpcCallsTest {
 
     @Test
     void noCallFailsWhenOneOfTwoNodesOfGrpcGoIsKilled() throws Exception {
-        var killed = cast.grpc("serve");
-        var client = clientOf(killed, cast.grpc("serve"));
+        var killed = programs.grpc("serve");
+        var client = clientOf(killed, programs.grpc("serve"));
         try (var calls = new SteadyCalls(repeatable -> hello(client, "x"), 100)) {
-            calls.go(100);
+            calls.awaitCalls(100);
             killed.kill();
-            calls.go(100);
+            calls.awaitCalls(100);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown()).isEmpty();

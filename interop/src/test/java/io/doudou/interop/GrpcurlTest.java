@@ -65,14 +65,14 @@ class GrpcurlTest {
                     .procedure("Greeter.Echo", "Owner", "Owner")
                     .build();
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private String address;
 
     @BeforeEach
     void serve() {
         address =
-                cast.serving(
+                programs.serving(
                         Routes.of("greeter", GrpcurlTest.class)
                                 .route(Procedures.unary("Greeter.Hello", GrpcurlTest::hello))
                                 .route(Procedures.serverStream("Greeter.Count", GreeterNode::count))
@@ -94,14 +94,14 @@ class GrpcurlTest {
     }
 
     /** Runs grpcurl and returns its output; the argument {@code @} stands for the address. */
-    private String grpcurl(String... words) {
+    private String grpcurl(String... arguments) {
         var program =
                 new GoBuild("grpcurl")
                         .folder("grpcurl")
                         .published("github.com/fullstorydev/grpcurl/cmd/grpcurl")
                         .program();
         var command = new ArrayList<>(List.of(program.toString(), "-plaintext"));
-        for (var word : words) {
+        for (var word : arguments) {
             command.add(word.equals("@") ? address : word);
         }
         return CommandResult.of(command).output();
@@ -150,8 +150,8 @@ class GrpcurlTest {
      * Interfaces of one package share types like this; {@code protoc} reads their files together.
      */
     @Test
-    void whatTwoServicesShareIsDescribedOnceAndWhatTheyDoNotTwice() {
-        address = cast.serving(sharing("Users", "Find"), sharing("Orders", "Buyer"));
+    void sharedTypesAreDescribedOnceAndClashingTypesSeparately() {
+        address = programs.serving(sharing("Users", "Find"), sharing("Orders", "Buyer"));
         assertThat(grpcurl("@", "list")).contains("shop.Orders", "shop.Users");
         assertThat(grpcurl("@", "describe", "shop.Users"))
                 .contains("rpc Find ( .shop.UsersGetRequest ) returns ( .shop.Person );");
@@ -181,12 +181,12 @@ class GrpcurlTest {
                         .procedure(service + "." + method, "GetRequest", "Person")
                         .build();
         return Routes.of("shop", GrpcurlTest.class)
-                .route(Procedures.unary(service + "." + method, GrpcurlTest::within))
+                .route(Procedures.unary(service + "." + method, GrpcurlTest::unwrapPerson))
                 .shaped(() -> shapes);
     }
 
     /** Responds with the person in the request. */
-    private static Response within(Request request) {
+    private static Response unwrapPerson(Request request) {
         var json = new String(((Body.Bytes) request.body()).content(), StandardCharsets.UTF_8);
         var person = json.substring(json.indexOf(':') + 1, json.length() - 1);
         return Response.of(200, "application/json", person.getBytes(StandardCharsets.UTF_8));
@@ -219,7 +219,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void whatItSaysInEveryTypeComesBack() {
+    void everyFieldTypeRoundTrips() {
         var owner =
                 """
                 {"id":"9007199254740993","nickName":"","pets":[{"Cat":{"lives":9}}],
@@ -242,7 +242,7 @@ class GrpcurlTest {
     }
 
     @Test
-    void itAsksHowTheProgramIs() {
+    void itCallsTheHealthService() {
         var check = "grpc.health.v1.Health/Check";
         assertThat(grpcurl("@", check)).contains("\"status\": \"SERVING\"");
         assertThat(grpcurl("-d", "{\"service\":\"shop.greeting.Greeter\"}", "@", check))

@@ -80,7 +80,7 @@ final class JavaPeer {
                 if (line.equals("quit")) {
                     break;
                 }
-                node.obey(line);
+                node.execute(line);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -202,7 +202,7 @@ final class JavaPeer {
             report("message", payload.text());
         }
 
-        void obey(String line) {
+        void execute(String line) {
             var words = line.split(" ", 3);
             switch (words[0]) {
                 case "members" -> members();
@@ -225,7 +225,7 @@ final class JavaPeer {
                     cluster.updateMeta(Bytes.of(line.substring("meta ".length())));
                     report("updated");
                 }
-                case "key" -> turn(words[1], Key.of(HexFormat.of().parseHex(words[2])));
+                case "key" -> changeKeys(words[1], Key.of(HexFormat.of().parseHex(words[2])));
                 case "call" -> call(words[1]);
                 case "ping" -> report("pinged", cluster.ping(words[1]).isPresent());
                 case "leave" -> {
@@ -252,16 +252,16 @@ final class JavaPeer {
 
         private void join(String address) {
             cluster.join(address);
-            report(cluster.awaitJoined(Program.PATIENCE) ? "joined" : "refused", 1);
+            report(cluster.awaitJoined(Program.TIMEOUT) ? "joined" : "refused", 1);
         }
 
-        private void turn(String how, Key key) {
-            switch (how) {
+        private void changeKeys(String operation, Key key) {
+            switch (operation) {
                 case "add" -> cluster.keys().add(key);
                 case "use" -> cluster.keys().use(key);
                 default -> cluster.keys().remove(key);
             }
-            report("turned", how);
+            report("turned", operation);
         }
 
         private void call(String service) {
@@ -282,9 +282,9 @@ final class JavaPeer {
 
         private static String get(URI url) {
             try (var client = HttpClient.newHttpClient()) {
-                var answer =
+                var response =
                         client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
-                return answer.statusCode() + "\t" + answer.body();
+                return response.statusCode() + "\t" + response.body();
             } catch (IOException e) {
                 return "0\t" + e;
             } catch (InterruptedException e) {

@@ -19,7 +19,7 @@ final class Lane {
     }
 
     /** How long a cluster is watched in which nothing should happen. */
-    static Duration calm() {
+    static Duration quietPeriod() {
         return isSoak() ? Duration.ofMinutes(10) : Duration.ofSeconds(20);
     }
 }

@@ -32,14 +32,14 @@ class LostCallsTest {
     /** How long nodes are called before one ends, and at least thereafter. */
     private static final int SECONDS = Lane.isSoak() ? 30 : 2;
 
-    private final Cast cast = new Cast();
-    private final String seed = cast.address();
+    private final TestPeers peers = new TestPeers();
+    private final String seed = peers.address();
     private final List<Program> nodes = new ArrayList<>();
 
     @AfterEach
     void end() {
         nodes.forEach(Program::close);
-        cast.close();
+        peers.close();
     }
 
     @ParameterizedTest
@@ -48,10 +48,10 @@ class LostCallsTest {
         startThree();
         try (var caller = caller();
                 var calls = calls(caller, PER_SECOND)) {
-            calls.go(SECONDS * PER_SECOND);
+            calls.awaitCalls(SECONDS * PER_SECOND);
             nodes.get(2).signal(signal);
             assertThat(nodes.get(2).awaitEnd()).isZero();
-            calls.go(SECONDS * PER_SECOND);
+            calls.awaitCalls(SECONDS * PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown()).isEmpty();
@@ -64,9 +64,9 @@ class LostCallsTest {
         startThree();
         try (var caller = caller();
                 var calls = calls(caller, PER_SECOND)) {
-            calls.go(SECONDS * PER_SECOND);
+            calls.awaitCalls(SECONDS * PER_SECOND);
             nodes.get(2).kill();
-            calls.go((SECONDS + 6) * PER_SECOND);
+            calls.awaitCalls((SECONDS + 6) * PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.made()).isGreaterThan((2 * SECONDS + 6) * PER_SECOND);
@@ -79,9 +79,9 @@ class LostCallsTest {
         startThree();
         try (var caller = caller();
                 var calls = calls(caller, PER_SECOND)) {
-            calls.go(SECONDS * PER_SECOND);
+            calls.awaitCalls(SECONDS * PER_SECOND);
             nodes.get(2).signal("STOP");
-            calls.go((SECONDS + 2) * PER_SECOND);
+            calls.awaitCalls((SECONDS + 2) * PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown())
@@ -96,9 +96,9 @@ class LostCallsTest {
         try (var caller = caller();
                 var calls = calls(caller, FEW_PER_SECOND)) {
             nodes.getFirst().signal("STOP");
-            calls.go(8 * FEW_PER_SECOND);
+            calls.awaitCalls(8 * FEW_PER_SECOND);
             nodes.getFirst().signal("CONT");
-            calls.go(SECONDS * FEW_PER_SECOND);
+            calls.awaitCalls(SECONDS * FEW_PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown()).isEmpty();
@@ -112,7 +112,7 @@ class LostCallsTest {
         try (var caller = caller();
                 var calls = calls(caller, FEW_PER_SECOND)) {
             nodes.getFirst().signal("STOP");
-            calls.go(2 * FEW_PER_SECOND);
+            calls.awaitCalls(2 * FEW_PER_SECOND);
             calls.finish();
             assertThat(calls.unknown())
                     .isNotEmpty()
@@ -137,12 +137,12 @@ class LostCallsTest {
         try (var caller = caller();
                 var calls = calls(caller, ROLLING_PER_SECOND)) {
             for (var i = 0; i < nodes.size(); i++) {
-                calls.go((SECONDS - 1) * ROLLING_PER_SECOND);
+                calls.awaitCalls((SECONDS - 1) * ROLLING_PER_SECOND);
                 nodes.get(i).signal("TERM");
                 assertThat(nodes.get(i).awaitEnd()).isZero();
                 nodes.set(i, start(i));
             }
-            calls.go((SECONDS - 1) * ROLLING_PER_SECOND);
+            calls.awaitCalls((SECONDS - 1) * ROLLING_PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown()).isEmpty();
@@ -156,7 +156,7 @@ class LostCallsTest {
     }
 
     private Program start(int number) {
-        var at = number == 0 ? seed : cast.address();
+        var at = number == 0 ? seed : peers.address();
 
         // A build that runs in the background ignores SIGINT, and child processes inherit that.
         var command = new ArrayList<>(List.of("env", "--default-signal=INT"));
@@ -181,7 +181,7 @@ class LostCallsTest {
     }
 
     private Application caller() {
-        var at = cast.address();
+        var at = peers.address();
 
         var settings =
                 Map.of(

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 class LostSystemTest {
 
-    private static final Duration BACK = Duration.ofSeconds(5);
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration WINDOW = Duration.ofSeconds(1);
     private static final int PER_SECOND = 100;
 
@@ -35,7 +35,7 @@ class LostSystemTest {
     private static final double IDLE_SHARE_MAX = 0.05;
 
     private final List<Program> programs = new ArrayList<>();
-    private SystemHost system;
+    private ExternalServer system;
     private String[] flags;
 
     @AfterEach
@@ -48,8 +48,8 @@ class LostSystemTest {
 
     @ParameterizedTest
     @EnumSource
-    void noCallIsLostAndNobodySpinsAndNodesAreBackWithinFiveSeconds(SystemHost.Kind kind) {
-        system = SystemHost.start(kind);
+    void noCallIsLostAndNobodySpinsAndNodesAreBackWithinFiveSeconds(ExternalServer.Kind kind) {
+        system = ExternalServer.start(kind);
         flags =
                 new String[] {
                     "--registry=" + kind.registry(), "--registry-address=" + system.address()
@@ -61,32 +61,33 @@ class LostSystemTest {
         try (var caller = Application.with(settings())) {
             var client = caller.client("hellosvc");
             SteadyCalls.awaitFound(client);
-            losesNothing(
+            assertNoCallLost(
                     client,
                     calls -> {
                         system.kill();
-                        calls.go(PER_SECOND);
+                        calls.awaitCalls(PER_SECOND);
                         other.kill();
                     });
-            eventually(Program.PATIENCE, () -> survivor.cpuShare(WINDOW) < IDLE_SHARE_MAX);
-            eventually(Program.PATIENCE, () -> waiting.cpuShare(WINDOW) < IDLE_SHARE_MAX);
-            losesNothing(
+            eventually(Program.TIMEOUT, () -> survivor.cpuShare(WINDOW) < IDLE_SHARE_MAX);
+            eventually(Program.TIMEOUT, () -> waiting.cpuShare(WINDOW) < IDLE_SHARE_MAX);
+            assertNoCallLost(
                     client,
                     calls -> {
                         system.begin();
                         var began = System.nanoTime();
                         awaitNodes(kind, 1);
-                        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(BACK);
+                        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                                .isLessThan(RECOVERY_MAX);
                     });
         }
     }
 
     /** Asserts that no idempotent call fails while the action runs. */
-    private static void losesNothing(ServiceClient client, Consumer<SteadyCalls> happens) {
+    private static void assertNoCallLost(ServiceClient client, Consumer<SteadyCalls> action) {
         try (var calls = new SteadyCalls(client, PER_SECOND)) {
-            calls.go(PER_SECOND);
-            happens.accept(calls);
-            calls.go(2 * PER_SECOND);
+            calls.awaitCalls(PER_SECOND);
+            action.accept(calls);
+            calls.awaitCalls(2 * PER_SECOND);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.made()).isGreaterThan(2 * PER_SECOND);
@@ -103,7 +104,7 @@ class LostSystemTest {
     private Program startCaller() {
         var caller = start("caller", SteadyCaller.class);
         caller.ready();
-        caller.tell("finish");
+        caller.send("finish");
         caller.expect("calls\t.*");
         return caller;
     }
@@ -122,9 +123,9 @@ class LostSystemTest {
     }
 
     /** Waits until a newly opened registry lists at least this many nodes. */
-    private void awaitNodes(SystemHost.Kind kind, int count) {
+    private void awaitNodes(ExternalServer.Kind kind, int count) {
         try (var registry = kind.open(settings())) {
-            eventually(Program.PATIENCE, () -> count(registry) >= count);
+            eventually(Program.TIMEOUT, () -> count(registry) >= count);
         }
     }
 

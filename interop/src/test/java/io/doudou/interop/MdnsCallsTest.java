@@ -13,60 +13,60 @@ import java.util.Map;
  */
 class MdnsCallsTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.onLonelyHost();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.onIsolatedHost();
 
     @ParameterizedTest
     @EnumSource
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
         java("serve");
-        var go = cast.go(release, "call").ready();
+        var go = programs.go(release, "call").ready();
 
-        go.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
+        go.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(GoMicro release) {
-        cast.go(release, "serve").ready();
+        programs.go(release, "serve").ready();
 
-        java("call").awaitAnswer("John", "answer\tHello John");
+        java("call").awaitReply("John", "answer\tHello John");
     }
 
     @Test
     void javaProgramsFindAndCallEachOther() {
         java("serve");
 
-        java("call").awaitAnswer("John", "answer\tHello John of Java");
+        java("call").awaitReply("John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest
     @CsvSource({"MICRO5, KILLED", "MICRO5, TERMINATED", "MICRO1, KILLED", "MICRO1, TERMINATED"})
     void aJavaProgramFollowsAServiceOfGoMicroToAnotherPort(GoMicro release, End end) {
-        var first = cast.go(release, "serve").ready();
+        var first = programs.go(release, "serve").ready();
         var caller = java("call");
-        caller.awaitAnswer("John", "answer\tHello John");
+        caller.awaitReply("John", "answer\tHello John");
 
-        end.of(first);
-        cast.go(release, "serve").ready();
+        end.applyTo(first);
+        programs.go(release, "serve").ready();
 
-        caller.awaitAnswer("Ann", "answer\tHello Ann");
+        caller.awaitReply("Ann", "answer\tHello Ann");
     }
 
     @ParameterizedTest
     @CsvSource({"MICRO5, KILLED", "MICRO5, FINISHED", "MICRO1, KILLED", "MICRO1, FINISHED"})
     void aProgramOfGoMicroFollowsAJavaServiceToAnotherPort(GoMicro release, End end) {
         var first = java("serve");
-        var caller = cast.go(release, "call").ready();
-        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
+        var caller = programs.go(release, "call").ready();
+        caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
 
-        end.of(first);
+        end.applyTo(first);
         java("serve");
 
-        caller.awaitAnswer("Greeter.Hello Ann", "answer\tHello Ann of Java");
+        caller.awaitReply("Greeter.Hello Ann", "answer\tHello Ann of Java");
     }
 
-    private Program java(String part) {
+    private Program java(String role) {
         var settings = Map.of("GDD_REGISTRY", "mdns", "GDD_PORT", "0", "GDD_HOST", "127.0.0.1");
-        return cast.java(GreeterNode.class, settings, part).ready();
+        return programs.java(GreeterNode.class, settings, role).ready();
     }
 }

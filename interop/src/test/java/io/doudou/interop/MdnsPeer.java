@@ -40,11 +40,11 @@ final class MdnsPeer {
         try (var registry = new MdnsPlugin().open(Settings.none())) {
             var peer = new MdnsPeer(registry);
             report("ready");
-            Commands.obey(line -> peer.act(line.split(" ")));
+            Commands.readEach(line -> peer.execute(line.split(" ")));
         }
     }
 
-    private void act(String[] words) {
+    private void execute(String[] words) {
         switch (words[0]) {
             case "register" -> register(words);
             case "deregister" -> deregister(words);

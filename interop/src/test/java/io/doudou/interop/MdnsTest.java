@@ -14,23 +14,23 @@ import java.util.Map;
 class MdnsTest {
 
     /** The documented time to remove a crashed node, plus a margin for a busy machine. */
-    private static final Duration CRASH = Duration.ofSeconds(8 + 4);
+    private static final Duration CRASH_DETECTION_MAX = Duration.ofSeconds(8 + 4);
 
-    private static final Duration GOODBYE = Duration.ofSeconds(2);
+    private static final Duration LEAVE_MAX = Duration.ofSeconds(2);
 
-    @RegisterExtension private final MicroCast cast = MicroCast.onLonelyHost();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.onIsolatedHost();
 
     @ParameterizedTest
     @EnumSource
     void aProgramInGoFindsAJavaNode(GoMicro release) {
         var java = java();
-        java.tell("register greeter 1.2 greeter-7 http://127.0.0.1:6060/api");
+        java.send("register greeter 1.2 greeter-7 http://127.0.0.1:6060/api");
         java.expect("registered\t.*");
         var go = go(release, "lookup");
 
         awaitNodes(go, "greeter", 1);
 
-        assertThat(go.told("node\t.*").getLast())
+        assertThat(go.matchingLines("node\t.*").getLast())
                 .startsWith("node\tgreeter-7\t127.0.0.1:6060\t1.2\t")
                 .contains("\"protocol\":\"mucp\"", "\"transport\":\"http\"");
         await(go, "list", "services\tgreeter");
@@ -44,7 +44,7 @@ class MdnsTest {
 
         awaitNodes(java, "greeter", 1);
 
-        assertThat(java.told("node\t.*").getLast())
+        assertThat(java.matchingLines("node\t.*").getLast())
                 .startsWith("node\t" + ready[2] + "\t" + ready[1] + "\tlatest\t")
                 .contains("protocol=mucp", "server=mucp");
         await(java, "list", "services\t(.*\t)?greeter");
@@ -55,12 +55,12 @@ class MdnsTest {
     void aNodeInGoThatStopsIsGoneAtOnce(GoMicro release) {
         var go = go(release, "serve").ready();
         var java = java();
-        java.tell("watch greeter");
+        java.send("watch greeter");
         java.expect("seen\tgreeter.*");
 
         go.signal("TERM");
 
-        java.expect("seen\t", GOODBYE);
+        java.expect("seen\t", LEAVE_MAX);
     }
 
     @ParameterizedTest
@@ -68,28 +68,28 @@ class MdnsTest {
     void aNodeInGoThatIsKilledIsGoneSoonAndItsSuccessorThere(GoMicro release) {
         var go = go(release, "serve").ready();
         var java = java();
-        java.tell("watch greeter");
+        java.send("watch greeter");
         java.expect("seen\tgreeter.*");
 
         go.kill();
         var next = go(release, "serve").expect("ready\t.*").split("\t");
 
-        java.expect("seen\t" + next[2] + "=" + next[1], CRASH);
+        java.expect("seen\t" + next[2] + "=" + next[1], CRASH_DETECTION_MAX);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aJavaNodeComesAndGoesBeforeTheEyesOfAProgramInGo(GoMicro release) {
+    void aGoWatcherSeesAJavaNodeRegisterAndDeregister(GoMicro release) {
         var go = go(release, "lookup");
-        go.tell("watch greeter");
+        go.send("watch greeter");
         go.expect("watching\t.*");
         var java = java();
-        java.tell("register greeter 1 greeter-7 127.0.0.1:6060");
+        java.send("register greeter 1 greeter-7 127.0.0.1:6060");
         go.expect("create\tgreeter-7\t127.0.0.1:6060");
 
-        java.tell("deregister greeter greeter-7");
+        java.send("deregister greeter greeter-7");
 
-        go.expect("delete\tgreeter-7\t.*", GOODBYE);
+        go.expect("delete\tgreeter-7\t.*", LEAVE_MAX);
         awaitNodes(go, "greeter", 0);
     }
 
@@ -97,32 +97,32 @@ class MdnsTest {
     @EnumSource
     void aJavaNodeThatEndsSaysGoodbyeAndOneThatIsKilledIsNotFound(GoMicro release) {
         var ending = java();
-        ending.tell("register greeter 1 greeter-1 127.0.0.1:6060");
+        ending.send("register greeter 1 greeter-1 127.0.0.1:6060");
         ending.expect("registered\t.*");
         var killed = java();
-        killed.tell("register greeter 1 greeter-2 127.0.0.1:6061");
+        killed.send("register greeter 1 greeter-2 127.0.0.1:6061");
         killed.expect("registered\t.*");
         var go = go(release, "lookup");
         awaitNodes(go, "greeter", 2);
         var java = java();
-        java.tell("watch greeter");
+        java.send("watch greeter");
         java.expect("seen\tgreeter-1=127.0.0.1:6060\tgreeter-2=127.0.0.1:6061");
 
         // Drops earlier snapshots, in which one node may be listed without the other.
-        java.forget();
+        java.discardLines();
         killed.kill();
-        java.expect("seen\tgreeter-1=127.0.0.1:6060", CRASH);
+        java.expect("seen\tgreeter-1=127.0.0.1:6060", CRASH_DETECTION_MAX);
         awaitNodes(go, "greeter", 1);
-        ending.tell("end");
-        java.expect("seen\t", GOODBYE);
+        ending.send("end");
+        java.expect("seen\t", LEAVE_MAX);
         awaitNodes(go, "greeter", 0);
     }
 
     @ParameterizedTest
     @EnumSource
-    void theDomainOfOldReleasesIsSpokenToo(GoMicro release) {
+    void theDomainOfOldReleasesIsSupported(GoMicro release) {
         var java = java();
-        java.tell("register greeter 1 greeter-7 127.0.0.1:6060");
+        java.send("register greeter 1 greeter-7 127.0.0.1:6060");
         java.expect("registered\t.*");
         var go = go(release, "lookup", "-domain", "local");
         awaitNodes(go, "greeter", 1);
@@ -136,7 +136,7 @@ class MdnsTest {
         go(GoMicro.MICRO5, "serve").ready();
         go(GoMicro.MICRO1, "serve").ready();
         var java = java();
-        java.tell("register greeter 1 greeter-7 127.0.0.1:6060");
+        java.send("register greeter 1 greeter-7 127.0.0.1:6060");
         java.expect("registered\t.*");
         var other = java();
         awaitNodes(other, "greeter", 3);
@@ -162,15 +162,15 @@ class MdnsTest {
         program.repeatUntil(command, word + "(\t.*)?", wanted);
     }
 
-    private Program go(GoMicro release, String part, String... arguments) {
-        var program = cast.go(release, part, arguments);
-        if (part.equals("lookup")) {
+    private Program go(GoMicro release, String role, String... arguments) {
+        var program = programs.go(release, role, arguments);
+        if (role.equals("lookup")) {
             program.ready();
         }
         return program;
     }
 
     private Program java() {
-        return cast.java(MdnsPeer.class, Map.of()).ready();
+        return programs.java(MdnsPeer.class, Map.of()).ready();
     }
 }

@@ -31,19 +31,19 @@ enum MessageServer {
      *
      * @param folder where it may keep messages
      */
-    SystemHost start(Path folder) {
+    ExternalServer start(Path folder) {
         return switch (this) {
-            case REDIS -> SystemHost.start(SystemHost.Kind.REDIS);
-            case NATS, JETSTREAM -> SystemHost.startNats(folder);
-            case MQTT -> SystemHost.startMosquitto();
-            case RABBITMQ -> SystemHost.startRabbitmq(folder);
-            case KAFKA -> SystemHost.startKafka(folder);
-            case PUBSUB -> SystemHost.startPubsub();
+            case REDIS -> ExternalServer.start(ExternalServer.Kind.REDIS);
+            case NATS, JETSTREAM -> ExternalServer.startNats(folder);
+            case MQTT -> ExternalServer.startMosquitto();
+            case RABBITMQ -> ExternalServer.startRabbitmq(folder);
+            case KAFKA -> ExternalServer.startKafka(folder);
+            case PUBSUB -> ExternalServer.startPubsub();
         };
     }
 
     /** The environment of a program that uses such a server. */
-    Map<String, String> environment(SystemHost server) {
+    Map<String, String> environment(ExternalServer server) {
         var environment = new TreeMap<>(settings);
         var address = this == PUBSUB ? "PUBSUB_EMULATOR_HOST" : "GDD_BROKER_ADDRESS";
         environment.put(address, server.address());

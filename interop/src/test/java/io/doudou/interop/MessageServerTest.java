@@ -46,9 +46,9 @@ class MessageServerTest {
     /** A share of one CPU: more than an idle JVM uses, less than a spinning one. */
     private static final double IDLE_SHARE_MAX = 0.1;
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
     @TempDir private static Path folder;
-    private static SystemHost server;
+    private static ExternalServer server;
     @Parameter private MessageServer system;
 
     @BeforeParameterizedClassInvocation
@@ -66,12 +66,12 @@ class MessageServerTest {
         var slow = peer();
         // Core NATS drops the messages that its subscribers have no memory for.
         var kept = system == MessageServer.NATS ? 1 : FLOOD;
-        slow.tell("hold flood " + SUBSCRIPTIONS + " " + SUBSCRIPTIONS * kept);
+        slow.send("hold flood " + SUBSCRIPTIONS + " " + SUBSCRIPTIONS * kept);
         slow.expect("subscribed\tflood");
-        var publisher = cast.application(system.environment(server)).broker();
+        var publisher = programs.application(system.environment(server)).broker();
         IntStream.range(0, FLOOD).parallel().forEach(number -> publish(publisher, number));
-        slow.tell("take");
-        slow.expect("taken", Program.PATIENCE.multipliedBy(5));
+        slow.send("take");
+        slow.expect("taken", Program.TIMEOUT.multipliedBy(5));
     }
 
     /** Publishes a message until the server has it. */
@@ -87,14 +87,14 @@ class MessageServerTest {
     }
 
     @Test
-    void nobodySpinsWhileItIsAwayAndMessagesFlowWhenItIsBack() {
+    void clientsIdleDuringAnOutageAndResumeAfterIt() {
         var subscriber = peer();
         for (var command : List.of("subscribe orders", "subscribe orders billing")) {
-            subscriber.tell(command);
+            subscriber.send(command);
             subscriber.expect("subscribed\torders");
         }
         var publisher = peer();
-        publishUntilHeard(publisher, subscriber);
+        publishUntilReceived(publisher, subscriber);
 
         if (system == MessageServer.RABBITMQ) {
             // Version 3.10 sometimes leaves a queue that is seconds old without a leader when
@@ -107,19 +107,20 @@ class MessageServerTest {
         awaitIdle(publisher);
 
         server.begin();
-        publishUntilHeard(publisher, subscriber);
+        publishUntilReceived(publisher, subscriber);
     }
 
     private Program peer() {
-        return cast.java(TopicsPeer.class, system.environment(server), "--registry=memory").ready();
+        return programs.java(TopicsPeer.class, system.environment(server), "--registry=memory")
+                .ready();
     }
 
     /** Retries, because publishing may fail while the server restarts. */
-    private static void publishUntilHeard(Program publisher, Program subscriber) {
-        subscriber.forget();
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
+    private static void publishUntilReceived(Program publisher, Program subscriber) {
+        subscriber.discardLines();
+        var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         for (var i = 0; ; i++) {
-            publisher.tell("publish orders " + i);
+            publisher.send("publish orders " + i);
             publisher.expect("(published|failed)\t.*");
             if (subscriber.awaitLine("got\torders\t.*", Duration.ofMillis(200))) {
                 return;
@@ -130,7 +131,7 @@ class MessageServerTest {
 
     /** Waits for an idle measuring window, because a process may be busy at first. */
     private static void awaitIdle(Program program) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
+        var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         for (var share = program.cpuShare(WINDOW);
                 share > IDLE_SHARE_MAX;
                 share = program.cpuShare(WINDOW)) {

@@ -26,18 +26,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 @Timeout(120)
 class NatsStreamsTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
-    @AutoClose private SystemHost server;
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
+    @AutoClose private ExternalServer server;
     private Program service;
     private ServiceClient client;
 
     @BeforeEach
     void startAll() {
-        server = SystemHost.start(SystemHost.Kind.NATS);
-        service = cast.java(GreeterNode.class, settings(), "serve");
+        server = ExternalServer.start(ExternalServer.Kind.NATS);
+        service = programs.java(GreeterNode.class, settings(), "serve");
         service.ready();
-        client = cast.application(settings()).client("greeter");
-        awaitAnswer();
+        client = programs.application(settings()).client("greeter");
+        awaitCallable();
     }
 
     private Map<String, String> settings() {
@@ -48,11 +48,11 @@ class NatsStreamsTest {
     }
 
     /** Waits until the service can be called, which may take a moment after its server is back. */
-    private void awaitAnswer() {
-        eventually(Program.PATIENCE, this::isAnswered);
+    private void awaitCallable() {
+        eventually(Program.TIMEOUT, this::isCallable);
     }
 
-    private boolean isAnswered() {
+    private boolean isCallable() {
         try {
             return counted(1).equals(List.of("1"));
         } catch (ServiceException notYet) {
@@ -62,8 +62,8 @@ class NatsStreamsTest {
 
     private List<String> counted(int to) {
         var numbers = new ArrayList<String>();
-        try (var answers = client.items(GreeterNode.counting(to), TEXTS)) {
-            answers.forEach(answer -> numbers.add(answer.get("greeting")));
+        try (var responses = client.items(GreeterNode.counting(to), TEXTS)) {
+            responses.forEach(response -> numbers.add(response.get("greeting")));
         }
         return numbers;
     }
@@ -80,40 +80,40 @@ class NatsStreamsTest {
     @Test
     void eachNameGetsItsResponseBeforeTheNextAndAFaultKeepsItsDetails() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(names), TEXTS)) {
             for (int i = 0; i < 10; i++) {
                 names.add("x" + i);
-                assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
+                assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello x" + i));
             }
             names.add("no");
-            assertThatThrownBy(answers::next).isEqualTo(new Fault(403, "no", "I will not"));
+            assertThatThrownBy(responses::next).isEqualTo(new Fault(403, "no", "I will not"));
         }
     }
 
     @Test
     void streamsBreakWithTheServerAndNewOnesBeginWhenItIsBack() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             server.kill();
-            assertThatThrownBy(answers::next)
+            assertThatThrownBy(responses::next)
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("NATS broke off");
         }
         server.begin();
-        awaitAnswer();
+        awaitCallable();
         assertThat(counted(3)).containsExactly("1", "2", "3");
     }
 
     @Test
     void aServiceThatIsKilledInTheMiddleOfAStreamIsNoticed() {
         var names = new LinkedBlockingQueue<String>();
-        try (var answers = client.items(GreeterNode.chatting(names), TEXTS)) {
+        try (var responses = client.items(GreeterNode.chatting(names), TEXTS)) {
             names.add("x");
-            assertThat(answers.next()).isEqualTo(GreeterNode.greeting("Hello x"));
+            assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello x"));
             service.kill();
-            assertThatThrownBy(answers::next).isInstanceOf(Unknown.class);
+            assertThatThrownBy(responses::next).isInstanceOf(Unknown.class);
         }
     }
 }

@@ -22,13 +22,13 @@ class NatsTest {
     private static final Map<String, String> OVER_NATS =
             Map.of("GDD_TRANSPORT", "nats", "GDD_NATS_FORM", "micro");
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
-    @AutoClose private SystemHost server;
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
+    @AutoClose private ExternalServer server;
     private String address;
 
     @BeforeEach
     void startServer() {
-        server = SystemHost.start(SystemHost.Kind.NATS);
+        server = ExternalServer.start(ExternalServer.Kind.NATS);
         address = server.address();
     }
 
@@ -37,13 +37,13 @@ class NatsTest {
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
         java("serve");
         var lookup = go(release, "lookup").ready();
-        lookup.tell("lookup greeter");
+        lookup.send("lookup greeter");
         lookup.expect("node\tgreeter-.*\"protocol\":\"mucp\".*");
-        lookup.tell("list");
+        lookup.send("list");
         lookup.expect("services\t(.*\t)?greeter");
 
         var caller = go(release, "call").ready();
-        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
+        caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class NatsTest {
     void aJavaProgramFindsAServiceOfGoMicroAndCallsIt(GoMicro release) {
         go(release, "serve").ready();
 
-        java("call").awaitAnswer("John", "answer\tHello John");
+        java("call").awaitReply("John", "answer\tHello John");
     }
 
     /** The two sides reach each other only through the server. */
@@ -59,8 +59,8 @@ class NatsTest {
     void aProgramOfGoMicroCallsAJavaServiceOverNats() {
         java("serve", OVER_NATS);
         var caller = go(GoMicro.MICRO5, "call", "-pair", "nats").ready();
-        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
-        caller.tell("Greeter.Nope John");
+        caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
+        caller.send("Greeter.Nope John");
         caller.expect("error\t.*can't find method Nope.*");
     }
 
@@ -68,8 +68,8 @@ class NatsTest {
     void aJavaProgramCallsAServiceOfGoMicroOverNats() {
         go(GoMicro.MICRO5, "serve", "-pair", "nats", "-address", ":0").ready();
         var caller = java("call", OVER_NATS);
-        caller.awaitAnswer("John", "answer\tHello John");
-        caller.tell("nobody");
+        caller.awaitReply("John", "answer\tHello John");
+        caller.send("nobody");
         caller.expect("error\t.*there is <nobody>.*");
     }
 
@@ -87,38 +87,38 @@ class NatsTest {
                         "nats",
                         "GDD_NATS_DELIVERY",
                         "core"));
-        var heard = new LinkedBlockingQueue<Long>();
-        cast.application(settings)
+        var received = new LinkedBlockingQueue<Long>();
+        programs.application(settings)
                 .serve(new Parcels().routes())
-                .subscribe(Parcels.listeners(heard::add))
+                .subscribe(Parcels.listeners(received::add))
                 .start();
         var caller = go(GoMicro.MICRO5, "parcels", "-pair", "nats").ready();
 
-        caller.tell("card 4711 1200");
+        caller.send("card 4711 1200");
         caller.expect("ticket\t1200");
-        caller.tell("get 1200");
+        caller.send("get 1200");
         caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0\t0");
-        caller.tell("publish 7");
+        caller.send("publish 7");
         caller.expect("published\t7");
-        assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo(7);
+        assertThat(received.poll(20, TimeUnit.SECONDS)).isEqualTo(7);
     }
 
-    private Program go(GoMicro release, String part, String... more) {
+    private Program go(GoMicro release, String role, String... more) {
         var arguments = new ArrayList<>(List.of("-domain", "nats:" + address));
         arguments.addAll(List.of(more));
-        return cast.go(release, part, arguments.toArray(String[]::new));
+        return programs.go(release, role, arguments.toArray(String[]::new));
     }
 
-    private Program java(String part) {
-        return java(part, Map.of());
+    private Program java(String role) {
+        return java(role, Map.of());
     }
 
-    private Program java(String part, Map<String, String> more) {
+    private Program java(String role, Map<String, String> more) {
         var settings = new HashMap<>(more);
         settings.put("GDD_REGISTRY", "nats");
         settings.put("GDD_NATS_SERVERS", address);
         settings.put("GDD_PORT", "0");
         settings.put("GDD_HOST", "127.0.0.1");
-        return cast.java(GreeterNode.class, settings, part).ready();
+        return programs.java(GreeterNode.class, settings, role).ready();
     }
 }

@@ -19,20 +19,20 @@ import java.util.Map;
 @Timeout(300)
 class NatsTopicsTest {
 
-    private static final Duration END = Duration.ofMillis(200);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(200);
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
     @TempDir private Path folder;
-    @AutoClose private SystemHost server;
+    @AutoClose private ExternalServer server;
 
     @BeforeEach
     void startServer() {
-        server = SystemHost.startNats(folder);
+        server = ExternalServer.startNats(folder);
     }
 
     @ParameterizedTest
     @CsvSource({"MICRO5, core", "MICRO5, jetstream", "MICRO1, core", "MICRO1, jetstream"})
-    void aJavaSubscriberHearsAPublisherInGo(GoMicro release, String delivery) {
+    void aJavaSubscriberReceivesFromAGoPublisher(GoMicro release, String delivery) {
         var java = java(delivery);
         listen(java, "subscribe orders");
         var go = go(release);
@@ -44,7 +44,7 @@ class NatsTopicsTest {
 
     @ParameterizedTest
     @CsvSource({"MICRO5, core", "MICRO5, jetstream", "MICRO1, core", "MICRO1, jetstream"})
-    void aSubscriberInGoHearsAJavaPublisher(GoMicro release, String delivery) {
+    void aGoSubscriberReceivesFromAJavaPublisher(GoMicro release, String delivery) {
         var go = go(release);
         listen(go, "subscribe orders");
         var java = java(delivery);
@@ -66,31 +66,31 @@ class NatsTopicsTest {
         var inGo = 0;
         for (int i = 0; i < 100; i++) {
             publish(publisher, i);
-            if (Program.isToldBy(go, java, "got\torders\t" + i + "\tann")) {
+            if (Program.isPrintedByFirst(go, java, "got\torders\t" + i + "\tann")) {
                 inGo++;
             }
         }
         assertThat(inGo).isBetween(1, 99);
-        go.expectNone("got\torders\t.*", END);
-        java.expectNone("got\torders\t.*", END);
+        go.expectNone("got\torders\t.*", QUIET_PERIOD);
+        java.expectNone("got\torders\t.*", QUIET_PERIOD);
     }
 
     private static void publish(Program publisher, int number) {
-        publisher.tell("publish orders " + number);
+        publisher.send("publish orders " + number);
         publisher.expect("published\t" + number);
     }
 
     private static void listen(Program program, String command) {
-        program.tell(command);
+        program.send(command);
         program.expect("subscribed\t.*");
     }
 
     private Program go(GoMicro release) {
-        return cast.go(release, "pubsub", "-domain", "nats:" + server.address()).ready();
+        return programs.go(release, "pubsub", "-domain", "nats:" + server.address()).ready();
     }
 
     private Program java(String delivery) {
-        return cast.java(
+        return programs.java(
                         TopicsPeer.class,
                         Map.of(),
                         "--host=127.0.0.1",

@@ -41,7 +41,7 @@ import java.util.concurrent.CountDownLatch;
 class NginxTest {
 
     private static final RequiredTool NGINX = RequiredTool.debian("nginx");
-    private static final Duration READY = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final int CALLERS = 4;
 
     @TempDir private Path folder;
@@ -153,18 +153,18 @@ class NginxTest {
     }
 
     @Test
-    void aServiceKnowsWhatTheClientHasAskedForAndWhereItIs() throws Exception {
+    void aServiceSeesTheClientAddressAndTheOriginalUrl() throws Exception {
         assertThat(send("GET", "client"))
                 .isEqualTo("200 203.0.113.9 http://127.0.0.1:%d/shop/client".formatted(port));
     }
 
     @Test
     void noRequestIsLostWhileANodeStops() throws Exception {
-        var odd = new CopyOnWriteArrayList<String>();
+        var failures = new CopyOnWriteArrayList<String>();
         var stopped = new CountDownLatch(1);
         var callers = new ArrayList<Thread>();
         for (int i = 0; i < CALLERS; i++) {
-            callers.add(Thread.ofVirtual().start(() -> order(stopped, odd)));
+            callers.add(Thread.ofVirtual().start(() -> order(stopped, failures)));
         }
         nodes.getFirst().close();
         // nginx has noticed by now, and goes on with the other node.
@@ -175,19 +175,19 @@ class NginxTest {
         for (var caller : callers) {
             caller.join();
         }
-        assertThat(odd).as(Files.readString(folder.resolve("nginx.log"))).isEmpty();
+        assertThat(failures).as(Files.readString(folder.resolve("nginx.log"))).isEmpty();
     }
 
     /** Sends one request after another without retries, and records the failures. */
-    private void order(CountDownLatch stopped, List<String> odd) {
+    private void order(CountDownLatch stopped, List<String> failures) {
         while (stopped.getCount() > 0) {
             try {
                 var response = send("POST", "orders");
                 if (!response.startsWith("200 ")) {
-                    odd.add(response);
+                    failures.add(response);
                 }
             } catch (IOException failure) {
-                odd.add(failure.toString());
+                failures.add(failure.toString());
             } catch (InterruptedException ended) {
                 return;
             }
@@ -210,7 +210,7 @@ class NginxTest {
 
     private void awaitPort() throws IOException, InterruptedException {
         var time = Ticker.system();
-        for (long end = time.nanos() + READY.toNanos(); !isOpen(); ) {
+        for (long end = time.nanos() + START_TIMEOUT.toNanos(); !isOpen(); ) {
             if (time.nanos() - end >= 0 || !nginx.isAlive()) {
                 throw new AssertionError(Files.readString(folder.resolve("nginx.log")));
             }

@@ -14,44 +14,56 @@ class OwnAddressTest {
 
     @Test
     void machinesWithDockerCallEachOtherAndNotThemselves() {
-        var one = site.host().on("lan", "10.9.0.1/24").through("lan", "10.9.0.254").docker(true);
-        var two = site.host().on("lan", "10.9.0.2/24").through("lan", "10.9.0.254").docker(false);
+        var one =
+                site.host()
+                        .attach("lan", "10.9.0.1/24")
+                        .defaultRoute("lan", "10.9.0.254")
+                        .docker(true);
+        var two =
+                site.host()
+                        .attach("lan", "10.9.0.2/24")
+                        .defaultRoute("lan", "10.9.0.254")
+                        .docker(false);
         one.serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946"));
     }
 
     @Test
     void machinesThatShareOneOfTheirNetworksCallEachOtherThere() {
-        var one = site.host().on("lan", "10.9.0.1/24").on("own1", "192.168.122.1/24");
-        var two = site.host().on("lan", "10.9.0.2/24").on("own2", "192.168.122.1/24");
-        one.through("lan", "10.9.0.254").serve("GDD_MEM_NAME=one", PORT).ready();
+        var one = site.host().attach("lan", "10.9.0.1/24").attach("own1", "192.168.122.1/24");
+        var two = site.host().attach("lan", "10.9.0.2/24").attach("own2", "192.168.122.1/24");
+        one.defaultRoute("lan", "10.9.0.254").serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946"));
     }
 
     @Test
     void machinesWithIp6OnlyCallEachOther() {
-        var one = site.host().on("lan", "fd00::1/64").through("lan", "fd00::ff").docker(true);
-        var two = site.host().on("lan", "fd00::2/64").docker(true);
+        var one =
+                site.host()
+                        .attach("lan", "fd00::1/64")
+                        .defaultRoute("lan", "fd00::ff")
+                        .docker(true);
+        var two = site.host().attach("lan", "fd00::2/64").docker(true);
         one.serve("GDD_MEM_NAME=one", PORT).ready();
         assertCalls(two.call("GDD_MEM_NAME=two", "GDD_MEM_SEED=[fd00::1]:7946"));
     }
 
     @Test
     void aSecondNodeOfAMachineNeedsOnlyAnotherPortEvenWhereNoNameResolves() {
-        var one = site.host().on("lan", "10.9.0.1/24").knowing("");
+        var one = site.host().attach("lan", "10.9.0.1/24").withHostsFile("");
         var first = one.serve(PORT);
         first.ready().expect(".* [A-Za-z0-9_.-]+-7946: listens on .*");
         var second = one.call("GDD_PORT=6061", "GDD_MEM_SEED=127.0.0.1:7946");
         assertCalls(second);
-        assertThat(second.told(".*two nodes are named.*")).isEmpty();
+        assertThat(second.matchingLines(".*two nodes are named.*")).isEmpty();
     }
 
     @Test
-    void everyRegistryTellsTheAddressFromWhichItsServerSeesTheMachine() {
-        var one = site.host().on("lan", "10.9.0.1/24").through("lan", "10.9.0.254");
+    void everyRegistryReportsTheLocalAddressThatReachesItsServer() {
+        var one = site.host().attach("lan", "10.9.0.1/24").defaultRoute("lan", "10.9.0.254");
         var hosts =
                 one.docker(true)
-                        .on("back", "10.8.0.1/24")
+                        .attach("back", "10.8.0.1/24")
                         .start(
                                 RegistryHosts.class,
                                 "",
@@ -64,7 +76,7 @@ class OwnAddressTest {
                                 "GDD_MDNS_INTERFACES=back",
                                 "GDD_MEM_SEED=10.8.0.9:7946");
         assertThat(hosts.awaitEnd()).isZero();
-        assertThat(hosts.told("host.*"))
+        assertThat(hosts.matchingLines("host.*"))
                 .containsExactlyInAnyOrder(
                         "host\tredis\t10.8.0.1",
                         "host\tconsul\t10.8.0.1",
@@ -77,20 +89,20 @@ class OwnAddressTest {
     }
 
     @Test
-    void aNodeIsToldWhenOthersDoNotKnowTheNameThatItAnnounces() {
-        var one = site.host().on("lan", "10.9.0.1/24").knowing("10.9.0.1 one.internal");
-        var two = site.host().on("lan", "10.9.0.2/24").knowing("");
+    void aNodeWarnsWhenOthersCannotResolveItsAdvertisedName() {
+        var one = site.host().attach("lan", "10.9.0.1/24").withHostsFile("10.9.0.1 one.internal");
+        var two = site.host().attach("lan", "10.9.0.2/24").withHostsFile("");
         var server = one.serve(PORT, "GDD_HTTP_ADVERTISE=one.internal");
         server.ready();
         var caller = two.call("GDD_MEM_SEED=10.9.0.1:7946").ready();
-        caller.ask("John", "(answer|error)");
+        caller.request("John", "(answer|error)");
         server.expect(
                 ".*cannot call this service at its announced address http://one.internal:6060.*:"
                         + " its host name does not resolve; set GDD_HTTP_ADVERTISE.*");
     }
 
     private static void assertCalls(Program caller) {
-        assertThat(caller.ready().ask("John", "(answer|error)"))
+        assertThat(caller.ready().request("John", "(answer|error)"))
                 .containsExactly("answer", "Hello John of Java");
     }
 }

@@ -104,13 +104,13 @@ final class Peer implements AutoCloseable {
 
     /** Joins, and must succeed. */
     void join(Peer other) {
-        program.tell("join " + other.address());
+        program.send("join " + other.address());
         program.expect("joined\t.*");
     }
 
     /** Name and address of every member that it lists as alive or suspect. */
     Set<String> members() {
-        var fields = program.ask("members", "members");
+        var fields = program.request("members", "members");
         return new TreeSet<>(fields.subList(1, fields.size()));
     }
 
@@ -122,12 +122,12 @@ final class Peer implements AutoCloseable {
 
     /** Waits until it lists exactly these members. */
     void awaitNames(String... wanted) {
-        awaitNames(List.of(wanted), Program.PATIENCE);
+        awaitNames(List.of(wanted), Program.TIMEOUT);
     }
 
     /** Waits until it lists exactly these members, checking again at each reported change. */
-    void awaitNames(Collection<String> wanted, Duration patience) {
-        var until = System.nanoTime() + patience.toNanos();
+    void awaitNames(Collection<String> wanted, Duration timeout) {
+        var until = System.nanoTime() + timeout.toNanos();
         while (!names().equals(new TreeSet<>(wanted))) {
             var left = Duration.ofNanos(until - System.nanoTime());
             if (left.isNegative() || !program.awaitLine("(join|leave|update)\t.*", left)) {
@@ -138,7 +138,7 @@ final class Peer implements AutoCloseable {
                                 + " instead of "
                                 + wanted
                                 + " after "
-                                + patience);
+                                + timeout);
             }
         }
     }
@@ -148,21 +148,21 @@ final class Peer implements AutoCloseable {
         return program.expect(pattern);
     }
 
-    String expect(String pattern, Duration patience) {
-        return program.expect(pattern, patience);
+    String expect(String pattern, Duration timeout) {
+        return program.expect(pattern, timeout);
     }
 
-    List<String> ask(String command, String word) {
-        return program.ask(command, word);
+    List<String> request(String command, String word) {
+        return program.request(command, word);
     }
 
-    void tell(String command) {
-        program.tell(command);
+    void send(String command) {
+        program.send(command);
     }
 
     /** Leaves the cluster; the process keeps running. */
     void leave() {
-        tell("leave");
+        send("leave");
         expect("left\t.*");
     }
 

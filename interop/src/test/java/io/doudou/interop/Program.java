@@ -37,15 +37,15 @@ import java.util.regex.Pattern;
 final class Program implements AutoCloseable {
 
     /** Far more than any expectation of a healthy cluster takes. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** How long a program of Java may take to start on a busy machine. */
     static final Duration START_MAX = Duration.ofMinutes(1);
 
-    private static final Duration MOMENT = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private static final int PIPE_CHARS = 1 << 16;
-    private static final int STORY_LINES = 60;
+    private static final int TRANSCRIPT_LINES = 60;
     private static final JavaLauncher JAVA =
             new JavaLauncher(
                     Rehearsal.class,
@@ -66,7 +66,7 @@ final class Program implements AutoCloseable {
     private final List<String> lines = new ArrayList<>();
 
     /** All output lines, with their times. Guarded by {@link #lines}. */
-    private final List<String> story = new ArrayList<>();
+    private final List<String> transcript = new ArrayList<>();
 
     /** The file with its error output; empty when that is merged into the lines. */
     private final Optional<Path> log;
@@ -157,7 +157,7 @@ final class Program implements AutoCloseable {
 
             @Override
             public int await() throws InterruptedException {
-                if (!process.waitFor(PATIENCE)) {
+                if (!process.waitFor(TIMEOUT)) {
                     throw new AssertionError("process " + process.pid() + " does not end");
                 }
                 return process.exitValue();
@@ -212,7 +212,7 @@ final class Program implements AutoCloseable {
 
             @Override
             public int await() throws InterruptedException {
-                thread.join(PATIENCE);
+                thread.join(TIMEOUT);
                 return 0;
             }
 
@@ -224,7 +224,7 @@ final class Program implements AutoCloseable {
     }
 
     /** Sends a command. */
-    void tell(String command) {
+    void send(String command) {
         try {
             commands.write(command + "\n");
             commands.flush();
@@ -234,8 +234,8 @@ final class Program implements AutoCloseable {
     }
 
     /** Sends a command, and takes the fields of its reply, which begins with {@code word}. */
-    List<String> ask(String command, String word) {
-        tell(command);
+    List<String> request(String command, String word) {
+        send(command);
         return List.of(expect(word + "(\t.*)?").split("\t"));
     }
 
@@ -243,22 +243,22 @@ final class Program implements AutoCloseable {
      * Repeats a call until it has this reply, because on a busy machine a look-up may miss a node:
      * Go programs wait only a tenth of a second for responses.
      */
-    void awaitAnswer(String command, String answer) {
-        repeatUntil(command, "(answer|error)\t.*", Pattern.quote(answer));
+    void awaitReply(String command, String reply) {
+        repeatUntil(command, "(answer|error)\t.*", Pattern.quote(reply));
     }
 
     /**
      * Repeats a command until its reply, which matches {@code any}, also matches {@code wanted}.
      */
     void repeatUntil(String command, String any, String wanted) {
-        var until = System.nanoTime() + PATIENCE.toNanos();
+        var until = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            tell(command);
-            var told = expect(any);
-            if (told.matches(wanted)) {
+            send(command);
+            var reply = expect(any);
+            if (reply.matches(wanted)) {
                 return;
             }
-            assertThat(System.nanoTime() - until).as(told + " instead of " + wanted).isNegative();
+            assertThat(System.nanoTime() - until).as(reply + " instead of " + wanted).isNegative();
         }
     }
 
@@ -270,18 +270,18 @@ final class Program implements AutoCloseable {
 
     /** Waits for a line that matches, and takes it. */
     String expect(String pattern) {
-        return expect(pattern, PATIENCE);
+        return expect(pattern, TIMEOUT);
     }
 
-    String expect(String pattern, Duration patience) {
+    String expect(String pattern, Duration timeout) {
         var matches = Pattern.compile(pattern).asMatchPredicate();
-        var until = System.nanoTime() + patience.toNanos();
+        var until = System.nanoTime() + timeout.toNanos();
         synchronized (lines) {
             var line = take(matches);
             while (line == null) {
                 var left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
                 if (ended || left <= 0) {
-                    throw new AssertionError(unfulfilled(pattern, patience));
+                    throw new AssertionError(timeoutMessage(pattern, timeout));
                 }
                 await(left);
                 line = take(matches);
@@ -291,9 +291,9 @@ final class Program implements AutoCloseable {
     }
 
     /** Waits for a line that matches, and takes it; whether one came. */
-    boolean awaitLine(String pattern, Duration patience) {
+    boolean awaitLine(String pattern, Duration timeout) {
         try {
-            expect(pattern, patience);
+            expect(pattern, timeout);
             return true;
         } catch (AssertionError late) {
             return false;
@@ -301,13 +301,13 @@ final class Program implements AutoCloseable {
     }
 
     /** Waits until one of two programs prints the line; returns whether it was the first. */
-    static boolean isToldBy(Program one, Program other, String line) {
-        var until = System.nanoTime() + PATIENCE.toNanos();
+    static boolean isPrintedByFirst(Program one, Program other, String line) {
+        var until = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            if (one.awaitLine(line, MOMENT)) {
+            if (one.awaitLine(line, POLL_INTERVAL)) {
                 return true;
             }
-            if (other.awaitLine(line, MOMENT)) {
+            if (other.awaitLine(line, POLL_INTERVAL)) {
                 return false;
             }
             if (System.nanoTime() - until > 0) {
@@ -335,7 +335,7 @@ final class Program implements AutoCloseable {
     }
 
     /** The matching lines that are not yet consumed. */
-    List<String> told(String pattern) {
+    List<String> matchingLines(String pattern) {
         var matches = Pattern.compile(pattern).asMatchPredicate();
         synchronized (lines) {
             return lines.stream().filter(matches).toList();
@@ -343,15 +343,16 @@ final class Program implements AutoCloseable {
     }
 
     /** Its last output lines with their times, and the end of its log. */
-    String story() {
-        var logged = log.map(Program::end).orElse(List.of());
+    String transcript() {
+        var logged = log.map(Program::tail).orElse(List.of());
         synchronized (lines) {
             return "%s:%n%s%n%s"
-                    .formatted(name, String.join("\n", last(story)), String.join("\n", logged));
+                    .formatted(
+                            name, String.join("\n", last(transcript)), String.join("\n", logged));
         }
     }
 
-    private static List<String> end(Path log) {
+    private static List<String> tail(Path log) {
         try {
             return last(Files.readAllLines(log));
         } catch (IOException e) {
@@ -360,11 +361,11 @@ final class Program implements AutoCloseable {
     }
 
     private static List<String> last(List<String> all) {
-        return all.subList(Math.max(0, all.size() - STORY_LINES), all.size());
+        return all.subList(Math.max(0, all.size() - TRANSCRIPT_LINES), all.size());
     }
 
     /** Discards the lines that are not yet consumed. */
-    void forget() {
+    void discardLines() {
         synchronized (lines) {
             lines.clear();
         }
@@ -421,7 +422,7 @@ final class Program implements AutoCloseable {
     int awaitEnd() {
         try {
             var status = running.await();
-            reader.join(PATIENCE);
+            reader.join(TIMEOUT);
             return status;
         } catch (InterruptedException e) {
             throw interrupted(e);
@@ -453,19 +454,19 @@ final class Program implements AutoCloseable {
         return null;
     }
 
-    private String unfulfilled(String pattern, Duration patience) {
+    private String timeoutMessage(String pattern, Duration timeout) {
         return "%s did not tell \"%s\" within %s%s, but:\n%s"
                 .formatted(
                         name,
                         pattern,
-                        patience,
+                        timeout,
                         ended ? " and has ended" : "",
                         String.join("\n", lines));
     }
 
-    private void read(BufferedReader told) {
-        try (told) {
-            for (var line = told.readLine(); line != null; line = told.readLine()) {
+    private void read(BufferedReader output) {
+        try (output) {
+            for (var line = output.readLine(); line != null; line = output.readLine()) {
                 add(line);
             }
         } catch (IOException closed) {
@@ -481,7 +482,7 @@ final class Program implements AutoCloseable {
     private void add(String line) {
         synchronized (lines) {
             lines.add(line);
-            story.add(Machine.time() + " " + line);
+            transcript.add(StallDetector.time() + " " + line);
             lines.notifyAll();
         }
     }

@@ -23,21 +23,21 @@ class PublishedProgramsTest {
     private static final RequiredTool ALERTMANAGER = RequiredTool.debian("prometheus-alertmanager");
     private static final RequiredTool SERF = RequiredTool.debian("serf");
 
-    @AutoClose private final Cast cast = new Cast();
+    @AutoClose private final TestPeers peers = new TestPeers();
 
     @Test
     void alertmanagerJoinsAJavaNode(@TempDir Path folder) throws IOException, InterruptedException {
         var program = ALERTMANAGER.require().toString();
         var config = Files.writeString(folder.resolve("a.yml"), NO_RECEIVER);
-        var java = cast.java("java");
-        var web = cast.address();
+        var java = peers.java("java");
+        var web = peers.address();
         var command =
                 List.of(
                         program,
                         "--config.file=" + config,
                         "--storage.path=" + folder,
                         "--web.listen-address=" + web,
-                        "--cluster.listen-address=" + cast.address(),
+                        "--cluster.listen-address=" + peers.address(),
                         "--cluster.peer=" + java.address());
         try (var alertmanager = Program.startLogging("alertmanager", command)) {
             java.expect("join\t01[0-9A-Z]{24}\t.*");
@@ -59,16 +59,16 @@ class PublishedProgramsTest {
             """;
 
     @Test
-    void serfJoinsAJavaNodeThatTellsItsDelegateVersions() {
+    void serfJoinsAJavaNodeThatAdvertisesItsDelegateVersions() {
         var program = SERF.require().toString();
-        var java = cast.java("java", "GDD_MEM_DELEGATE_VERSIONS", "2 5 4");
-        var rpc = cast.address();
+        var java = peers.java("java", "GDD_MEM_DELEGATE_VERSIONS", "2 5 4");
+        var rpc = peers.address();
         var command =
                 List.of(
                         program,
                         "agent",
                         "-node=serf",
-                        "-bind=" + cast.address(),
+                        "-bind=" + peers.address(),
                         "-rpc-addr=" + rpc,
                         "-join=" + java.address());
         try (var serf = Program.startLogging("serf", command)) {

@@ -20,15 +20,15 @@ import java.util.Map;
 @Timeout(300)
 class RabbitmqCallsTest {
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
     @TempDir private static Path folder;
-    @AutoClose private static SystemHost registry;
-    @AutoClose private static SystemHost server;
+    @AutoClose private static ExternalServer registry;
+    @AutoClose private static ExternalServer server;
 
     @BeforeAll
     static void startServers() {
-        registry = SystemHost.start(SystemHost.Kind.NATS);
-        server = SystemHost.startRabbitmq(folder);
+        registry = ExternalServer.start(ExternalServer.Kind.NATS);
+        server = ExternalServer.startRabbitmq(folder);
     }
 
     @ParameterizedTest
@@ -36,10 +36,10 @@ class RabbitmqCallsTest {
     void aProgramOfGoMicroCallsAJavaService(GoMicro release) {
         java("serve");
         var caller = go(release, "call").ready();
-        caller.awaitAnswer("Greeter.Hello John", "answer\tHello John of Java");
-        caller.tell("Greeter.Nope John");
+        caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
+        caller.send("Greeter.Nope John");
         caller.expect("error\t.*can't find method Nope.*");
-        caller.tell("Greeter.Hello Ada");
+        caller.send("Greeter.Hello Ada");
         caller.expect("answer\tHello Ada of Java");
     }
 
@@ -48,22 +48,22 @@ class RabbitmqCallsTest {
     void severalJavaProgramsCallAServiceOfGoMicro(GoMicro release) {
         go(release, "serve", "-address", ":0").ready();
         var first = java("call");
-        first.awaitAnswer("John", "answer\tHello John");
+        first.awaitReply("John", "answer\tHello John");
         var second = java("call");
-        second.awaitAnswer("Ada", "answer\tHello Ada");
-        first.tell("nobody");
+        second.awaitReply("Ada", "answer\tHello Ada");
+        first.send("nobody");
         first.expect("error\t.*there is <nobody>.*");
     }
 
-    private Program go(GoMicro release, String part, String... more) {
+    private Program go(GoMicro release, String role, String... more) {
         var arguments = new ArrayList<String>();
         arguments.add("-domain=nats:" + registry.address());
         arguments.add("-pair=rabbitmq:amqp://" + server.address());
         arguments.addAll(List.of(more));
-        return cast.go(release, part, arguments.toArray(String[]::new));
+        return programs.go(release, role, arguments.toArray(String[]::new));
     }
 
-    private Program java(String part) {
+    private Program java(String role) {
         var settings =
                 Map.of(
                         "GDD_REGISTRY", "nats",
@@ -72,6 +72,6 @@ class RabbitmqCallsTest {
                         "GDD_RABBITMQ_ADDRESS", server.address(),
                         "GDD_PORT", "0",
                         "GDD_HOST", "127.0.0.1");
-        return cast.java(GreeterNode.class, settings, part).ready();
+        return programs.java(GreeterNode.class, settings, role).ready();
     }
 }

@@ -17,25 +17,29 @@ class RabbitmqTopicsTest {
 
     private static final Duration SHORT = Duration.ofMillis(100);
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
     @TempDir private Path folder;
-    @AutoClose private SystemHost server;
+    @AutoClose private ExternalServer server;
 
     @BeforeEach
     void startServer() {
-        server = SystemHost.startRabbitmq(folder);
+        server = ExternalServer.startRabbitmq(folder);
     }
 
     /** The program in Go comes first, and creates the exchange with its own properties. */
     @Test
-    void programsInGoAndJavaHearEachOther() {
+    void goAndJavaProgramsReceiveEachOthersMessages() {
         var go =
-                cast.go(GoMicro.MICRO5, "pubsub", "-domain", "rabbitmq:amqp://" + server.address())
+                programs.go(
+                                GoMicro.MICRO5,
+                                "pubsub",
+                                "-domain",
+                                "rabbitmq:amqp://" + server.address())
                         .ready();
-        go.tell("subscribe orders");
+        go.send("subscribe orders");
         go.expect("subscribed\t.*");
         var java =
-                cast.java(
+                programs.java(
                                 TopicsPeer.class,
                                 Map.of(),
                                 "--host=127.0.0.1",
@@ -44,13 +48,13 @@ class RabbitmqTopicsTest {
                                 "--broker=rabbitmq",
                                 "--rabbitmq-address=" + server.address())
                         .ready();
-        java.tell("subscribe orders billing");
+        java.send("subscribe orders billing");
         java.expect("subscribed\t.*");
-        go.tell("publish orders 1");
+        go.send("publish orders 1");
         java.expect("got\torders\t1\tjohn");
         // Its subscription begins some time after it was reported.
         do {
-            java.tell("publish orders 2");
+            java.send("publish orders 2");
         } while (!go.awaitLine("got\torders\t2\tann", SHORT));
     }
 }

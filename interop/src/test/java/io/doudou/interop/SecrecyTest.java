@@ -15,57 +15,58 @@ class SecrecyTest {
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
     private static final String OTHER_KEY = "f0f1f2f3f4f5f6f7f8f9fafbfcfdfeff";
 
-    @AutoClose private final Cast cast = new Cast();
+    @AutoClose private final TestPeers peers = new TestPeers();
 
     @ParameterizedTest
     @CsvSource({"CURRENT,true,false", "CURRENT,false,true", "OLD,false,false", "OLD,true,true"})
     void eachSideCompressesAsItLikes(GoLibrary library, boolean inGo, boolean inJava) {
-        var go = cast.go(library, "go", "-compress=" + inGo);
+        var go = peers.go(library, "go", "-compress=" + inGo);
         var java =
-                cast.java("java", "GDD_MEM_COMPRESSION", "" + inJava, "GDD_MEM_SEED", go.address());
+                peers.java(
+                        "java", "GDD_MEM_COMPRESSION", "" + inJava, "GDD_MEM_SEED", go.address());
 
-        assertTalking(go, java);
+        assertCommunicating(go, java);
     }
 
     @ParameterizedTest
     @EnumSource
     void aKeyOfEachLengthIsUnderstood(GoLibrary library) {
         for (var key : new String[] {KEY, KEY + "1011121314151617", KEY + OTHER_KEY}) {
-            var go = cast.go(library, "go" + key.length(), "-keys", key);
+            var go = peers.go(library, "go" + key.length(), "-keys", key);
             var java =
-                    cast.java(
+                    peers.java(
                             "java" + key.length(),
                             "GDD_MEM_KEY",
                             key,
                             "GDD_MEM_SEED",
                             go.address());
 
-            assertTalking(go, java);
+            assertCommunicating(go, java);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"CURRENT", "OLD"})
     void keysAreChangedWhileTheClusterRuns(GoLibrary library) {
-        var go = cast.go(library, "go", "-keys", KEY);
-        var java = cast.java("java", "GDD_MEM_KEY", KEY, "GDD_MEM_SEED", go.address());
-        Cast.awaitTogether(go, java);
+        var go = peers.go(library, "go", "-keys", KEY);
+        var java = peers.java("java", "GDD_MEM_KEY", KEY, "GDD_MEM_SEED", go.address());
+        TestPeers.awaitConverged(go, java);
 
         for (var step : new String[] {"add " + OTHER_KEY, "use " + OTHER_KEY, "remove " + KEY}) {
-            go.ask("key " + step, "turned");
-            assertTalking(go, java);
-            java.ask("key " + step, "turned");
-            assertTalking(go, java);
+            go.request("key " + step, "turned");
+            assertCommunicating(go, java);
+            java.request("key " + step, "turned");
+            assertCommunicating(go, java);
         }
-        var late = cast.java("late", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
-        Cast.awaitTogether(go, java, late);
+        var late = peers.java("late", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
+        TestPeers.awaitConverged(go, java, late);
     }
 
     @Test
-    void aNodeWithAnotherKeyOrNoneIsToldSo() {
-        var go = cast.go(GoLibrary.CURRENT, "go", "-keys", KEY);
-        var other = cast.java("other", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
-        var none = cast.java("none", "GDD_MEM_SEED", go.address());
+    void aNodeWithAWrongOrMissingKeyLogsAWarning() {
+        var go = peers.go(GoLibrary.CURRENT, "go", "-keys", KEY);
+        var other = peers.java("other", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
+        var none = peers.java("none", "GDD_MEM_SEED", go.address());
 
         other.expect("log\t.*none of the own keys opens it \\(GDD_MEM_KEY\\)");
         none.expect("log\t.*encrypted and this member has no key \\(GDD_MEM_KEY\\)");
@@ -73,23 +74,23 @@ class SecrecyTest {
     }
 
     @Test
-    void aJavaNodeTellsWhoKnocksWithAnotherKeyOrNone() {
-        var java = cast.java("java", "GDD_MEM_KEY", KEY);
+    void aJavaNodeLogsJoinAttemptsWithAWrongOrMissingKey() {
+        var java = peers.java("java", "GDD_MEM_KEY", KEY);
 
-        cast.go(GoLibrary.CURRENT, "other", "-keys", OTHER_KEY, "-join", java.address());
+        peers.go(GoLibrary.CURRENT, "other", "-keys", OTHER_KEY, "-join", java.address());
         java.expect("log\t.*none of the own keys opens it \\(GDD_MEM_KEY\\)");
-        cast.go(GoLibrary.CURRENT, "none", "-join", java.address());
+        peers.go(GoLibrary.CURRENT, "none", "-join", java.address());
         java.expect("log\t.*not encrypted.*GDD_MEM_KEY.*");
         assertThat(java.names()).containsExactly("java");
     }
 
     @Test
     void aLabelKeepsClustersApart() {
-        var go = cast.go(GoLibrary.CURRENT, "go", "-label", "blue");
-        var blue = cast.java("blue", "GDD_MEM_LABEL", "blue", "GDD_MEM_SEED", go.address());
-        assertTalking(go, blue);
+        var go = peers.go(GoLibrary.CURRENT, "go", "-label", "blue");
+        var blue = peers.java("blue", "GDD_MEM_LABEL", "blue", "GDD_MEM_SEED", go.address());
+        assertCommunicating(go, blue);
 
-        var red = cast.java("red", "GDD_MEM_LABEL", "red", "GDD_MEM_SEED", blue.address());
+        var red = peers.java("red", "GDD_MEM_LABEL", "red", "GDD_MEM_SEED", blue.address());
         blue.expect("log\t.*label.*GDD_MEM_LABEL.*");
         red.expect("log\t.*GDD_MEM_LABEL.*");
         assertThat(blue.names()).containsExactlyInAnyOrder("blue", "go");
@@ -97,9 +98,9 @@ class SecrecyTest {
 
     @Test
     void aLabelAndAKeyGoTogether() {
-        var go = cast.go(GoLibrary.CURRENT, "go", "-label", "blue", "-keys", KEY);
+        var go = peers.go(GoLibrary.CURRENT, "go", "-label", "blue", "-keys", KEY);
         var java =
-                cast.java(
+                peers.java(
                         "java",
                         "GDD_MEM_LABEL",
                         "blue",
@@ -108,16 +109,16 @@ class SecrecyTest {
                         "GDD_MEM_SEED",
                         go.address());
 
-        assertTalking(go, java);
+        assertCommunicating(go, java);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void everyProtocolVersionIsSpoken(int version) {
         var library = version % 2 == 0 ? GoLibrary.CURRENT : GoLibrary.OLD;
-        var go = cast.go(library, "go", "-protocol", "" + version, "-keys", KEY);
+        var go = peers.go(library, "go", "-protocol", "" + version, "-keys", KEY);
         var java =
-                cast.java(
+                peers.java(
                         "java",
                         "GDD_MEM_PROTOCOL",
                         "" + version,
@@ -126,20 +127,20 @@ class SecrecyTest {
                         "GDD_MEM_SEED",
                         go.address());
 
-        assertTalking(go, java);
+        assertCommunicating(go, java);
     }
 
     /** Joins, gossip and messages in both directions. */
-    private static void assertTalking(Peer go, Peer java) {
-        Cast.awaitTogether(go, java);
-        java.tell("stream %s hello go".formatted(go.name()));
+    private static void assertCommunicating(Peer go, Peer java) {
+        TestPeers.awaitConverged(go, java);
+        java.send("stream %s hello go".formatted(go.name()));
         go.expect("message\thello go");
-        go.tell("stream %s hello java".formatted(java.name()));
+        go.send("stream %s hello java".formatted(java.name()));
         java.expect("message\thello java");
         var word = "word" + System.nanoTime();
-        java.tell("meta " + word);
+        java.send("meta " + word);
         go.expect("update\t.*\t" + word);
-        java.tell("ping " + go.name());
+        java.send("ping " + go.name());
         java.expect("pinged\ttrue");
     }
 }

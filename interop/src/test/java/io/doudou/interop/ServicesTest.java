@@ -28,13 +28,13 @@ import java.util.Map;
  */
 class ServicesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    @AutoClose private final Cast cast = new Cast();
+    @AutoClose private final TestPeers peers = new TestPeers();
 
     @Test
     void anApplicationSeededByANodeOfGoDoudou() throws IOException {
-        var go = cast.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-root", "/api");
+        var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-root", "/api");
         try (var application = application("java", go.address())) {
             go.awaitNames("go", "java");
             assertCallsBothWays(application, go);
@@ -44,9 +44,9 @@ class ServicesTest {
 
     @Test
     void aNodeOfGoDoudouSeededByAnApplication() throws IOException {
-        var address = cast.address();
+        var address = peers.address();
         try (var application = application("java", "", address)) {
-            var go = cast.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-join", address);
+            var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-join", address);
             go.awaitNames("go", "java");
             assertCallsBothWays(application, go);
         }
@@ -54,8 +54,8 @@ class ServicesTest {
 
     @Test
     void aNodeWhoseMetadataMakesNoSenseHidesOnlyItself() throws IOException {
-        var go = cast.go(GoLibrary.DOUDOU, "go", "-service", "usersvc");
-        cast.go(GoLibrary.DOUDOU, "odd", "-meta", "{\"_meta\":[", "-join", go.address());
+        var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc");
+        peers.go(GoLibrary.DOUDOU, "odd", "-meta", "{\"_meta\":[", "-join", go.address());
         try (var application = application("java", go.address())) {
             go.awaitNames("go", "java", "odd");
             assertThat(call(application)).isEqualTo("hello from go");
@@ -64,17 +64,17 @@ class ServicesTest {
 
     private void assertCallsBothWays(Application application, Peer go) throws IOException {
         go.expect("(join|update)\tjava\t.*\"service\":\"ordersvc\".*");
-        go.tell("discover ordersvc");
+        go.send("discover ordersvc");
         var port = application.address().replaceAll(".*:([0-9]+).*", "$1");
         go.expect("nodes\tjava ordersvc http://127\\.10\\.[0-9.]+:" + port + "/v1 [0-9]{1,2}");
-        go.tell("call ordersvc");
+        go.send("call ordersvc");
         go.expect("called\tjava\t200\t\"hello from java\"");
         assertThat(callOnceKnown(application)).isEqualTo("hello from go");
     }
 
     /** Retries, because go-doudou announces a node's service shortly after the node joins. */
     private static String callOnceKnown(Application application) throws IOException {
-        var deadline = Instant.now().plus(PATIENCE);
+        var deadline = Instant.now().plus(TIMEOUT);
         while (true) {
             try {
                 return call(application);
@@ -89,13 +89,13 @@ class ServicesTest {
 
     private static String call(Application application) throws IOException {
         var hello = Call.of("GetHello", "GET", "/hello");
-        try (var answer = application.client("usersvc").download(hello)) {
-            return new String(answer.stream().readAllBytes(), UTF_8);
+        try (var response = application.client("usersvc").download(hello)) {
+            return new String(response.stream().readAllBytes(), UTF_8);
         }
     }
 
     private Application application(String name, String seed) {
-        return application(name, seed, cast.address());
+        return application(name, seed, peers.address());
     }
 
     private static Application application(String name, String seed, String at) {

@@ -29,12 +29,12 @@ final class Site implements AutoCloseable {
 
     private final String name =
             "dds" + ProcessHandle.current().pid() + "n" + SITES.getAndIncrement();
-    private final String cables = name + "c";
+    private final String bridgeNamespace = name + "c";
     private final List<String> namespaces = new ArrayList<>();
     private final List<Program> programs = new ArrayList<>();
     private final Set<String> networks = new HashSet<>();
     private final Path hosts;
-    private int ends;
+    private int vethCount;
 
     /** Creates a site without machines. */
     Site() {
@@ -44,7 +44,7 @@ final class Site implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        add(cables);
+        add(bridgeNamespace);
     }
 
     private void add(String namespace) {
@@ -72,29 +72,29 @@ final class Site implements AutoCloseable {
         }
 
         /** Connects it to a network, by an interface of its own: {@code lan, 10.9.0.1/24}. */
-        Host on(String network, String address) {
+        Host attach(String network, String address) {
             var bridge = network + "0";
-            var end = "e" + ends++;
+            var end = "e" + vethCount++;
             if (networks.add(network)) {
-                run("ip -n " + cables + " link add " + bridge + " type bridge");
-                run("ip -n " + cables + " link set " + bridge + " up");
+                run("ip -n " + bridgeNamespace + " link add " + bridge + " type bridge");
+                run("ip -n " + bridgeNamespace + " link set " + bridge + " up");
             }
             run(
                     "ip link add %s netns %s type veth peer name %s netns %s"
-                            .formatted(network, namespace, end, cables));
-            run("ip -n " + cables + " link set " + end + " master " + bridge + " up");
+                            .formatted(network, namespace, end, bridgeNamespace));
+            run("ip -n " + bridgeNamespace + " link set " + end + " master " + bridge + " up");
             run("ip -n " + namespace + " link set " + network + " up");
-            return has(network, address);
+            return addAddress(network, address);
         }
 
-        private Host has(String network, String address) {
+        private Host addAddress(String network, String address) {
             var flags = address.contains(":") ? " nodad" : "";
             run("ip -n " + namespace + " addr add " + address + " dev " + network + flags);
             return this;
         }
 
         /** Sets the default route. */
-        Host through(String network, String gateway) {
+        Host defaultRoute(String network, String gateway) {
             var family = gateway.contains(":") ? "-6" : "-4";
             run(
                     "ip %s -n %s route add default via %s dev %s"
@@ -105,7 +105,7 @@ final class Site implements AutoCloseable {
         /** Adds the bridge that Docker creates on each machine, with or without a container. */
         Host docker(boolean hasContainer) {
             run("ip -n " + namespace + " link add docker0 type bridge");
-            has("docker0", "172.17.0.1/16");
+            addAddress("docker0", "172.17.0.1/16");
             run("ip -n " + namespace + " link set docker0 up");
             if (hasContainer) {
                 run("ip -n " + namespace + " link add veth0 type veth peer name veth1");
@@ -119,7 +119,7 @@ final class Site implements AutoCloseable {
          * Resolves only these names, not even its own: lines as in {@code /etc/hosts}, which may
          * change later.
          */
-        Host knowing(String names) {
+        Host withHostsFile(String names) {
             try {
                 var file = hosts.resolve(namespace);
                 Files.writeString(file, names);
@@ -139,7 +139,7 @@ final class Site implements AutoCloseable {
         }
 
         /** Disconnects it from a network without notifying any peer. */
-        void vanishFrom(String network) {
+        void disconnectFrom(String network) {
             run("ip -n " + namespace + " link set " + network + " down");
         }
 
@@ -148,7 +148,7 @@ final class Site implements AutoCloseable {
             var curl =
                     "ip netns exec %s curl -sSf -o %s/body --max-time 2 --retry 60 --retry-delay 1"
                             + " --retry-all-errors %s";
-            assertThat(refusal(curl.formatted(namespace, hosts, url))).isEmpty();
+            assertThat(tryRun(curl.formatted(namespace, hosts, url))).isEmpty();
         }
 
         /** Starts a node of the greeter, with these settings. */
@@ -162,28 +162,28 @@ final class Site implements AutoCloseable {
         }
 
         /** Starts a program with these settings. */
-        Program start(Class<?> main, String part, String... settings) {
+        Program start(Class<?> main, String role, String... settings) {
             var command = new ArrayList<>(List.of("env", "GDD_MODE=micro"));
             command.addAll(List.of(settings));
             var java = Program.java(main, flags.toArray(String[]::new));
             command.addAll(image.isPresent() ? PodImage.inside(java) : java);
-            command.add(part);
-            return start(part, command);
+            command.add(role);
+            return start(role, command);
         }
 
         /** Starts any program. */
-        Program start(String part, List<String> command) {
+        Program start(String role, List<String> command) {
             var whole = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
             image.ifPresent(pod -> whole.addAll(pod.command(hosts.resolve(namespace))));
             whole.addAll(command);
-            var program = Program.startLogging(namespace + "-" + part, whole);
+            var program = Program.startLogging(namespace + "-" + role, whole);
             programs.add(program);
             return program;
         }
     }
 
     private void run(String command) {
-        var refusal = refusal(command);
+        var refusal = tryRun(command);
         if (!refusal.isEmpty()) {
             close();
             Untested.because("no namespaces for networks here: " + refusal);
@@ -191,13 +191,13 @@ final class Site implements AutoCloseable {
     }
 
     /** Runs a command; returns the error, or empty on success. */
-    private static String refusal(String command) {
+    private static String tryRun(String command) {
         return CommandResult.of(List.of(command.split(" "))).failure();
     }
 
     @Override
     public void close() {
         programs.forEach(Program::close);
-        namespaces.forEach(namespace -> refusal("ip netns delete " + namespace));
+        namespaces.forEach(namespace -> tryRun("ip netns delete " + namespace));
     }
 }

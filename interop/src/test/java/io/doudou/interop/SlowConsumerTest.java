@@ -48,7 +48,7 @@ class SlowConsumerTest {
     private static final JsonCodec<Long> NUMBER =
             JsonCodec.of(JsonReader::longValue, (out, value) -> out.value((long) value));
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
     private final AtomicLong taken = new AtomicLong();
     private Footprint early;
 
@@ -69,16 +69,16 @@ class SlowConsumerTest {
     }
 
     @Test
-    void aBrokerInMemoryKeepsNoMoreThanItsTermsSay() throws Exception {
+    void anInMemoryBrokerBuffersNoMoreThanItsLimit() throws Exception {
         try (var backbone = Backbone.inMemory()) {
             publish(backbone.broker(), MESSAGES);
         }
     }
 
     @Test
-    void aBrokerOverHttpKeepsNoMoreThanItsTermsSay() throws Exception {
+    void anHttpBrokerBuffersNoMoreThanItsLimit() throws Exception {
 
-        var node = cast.application(Map.of("GDD_BROKER", "http")).start();
+        var node = programs.application(Map.of("GDD_BROKER", "http")).start();
         publish(node.broker(), POSTS);
     }
 
@@ -102,8 +102,8 @@ class SlowConsumerTest {
     @ValueSource(strings = {"http", "mucp"})
     void aStreamOverHttpKeepsNoMoreThanItsBuffers(String protocol) {
 
-        var address = protocol + "://" + cast.serving(numbers());
-        var client = cast.application(Map.of("NUMBERS", address)).client("numbers");
+        var address = protocol + "://" + programs.serving(numbers());
+        var client = programs.application(Map.of("NUMBERS", address)).client("numbers");
         var call = Call.of("All", "GET", "/all").procedure("Numbers.All", Passing.NAMED);
         try (var numbers = client.items(call, NUMBER)) {
             numbers.forEach(number -> take(number, MESSAGES));

@@ -63,12 +63,12 @@ class StatefulSetTest {
             awaitReady(pods.get(i));
         }
 
-        assertThat(caller.ask("finish", "calls")).as(caller::story).endsWith("0");
+        assertThat(caller.request("finish", "calls")).as(caller::transcript).endsWith("0");
     }
 
     @Test
     void aPodHasNoRightsAndWritesIntoItsVolumesOnly() {
-        var pod = site.host().running(image).knowing("");
+        var pod = site.host().running(image).withHostsFile("");
 
         assertThat(printed(pod, "id -u; id -G; touch /tmp/a; ls /tmp"))
                 .containsExactly("10001", "10001", "a");
@@ -82,7 +82,7 @@ class StatefulSetTest {
     private static List<String> printed(Site.Host pod, String commands) {
         var program = pod.start("sh", List.of("sh", "-c", commands));
         program.awaitEnd();
-        return program.told(".*");
+        return program.matchingLines(".*");
     }
 
     private Pod start(int number) {
@@ -100,13 +100,13 @@ class StatefulSetTest {
     }
 
     private Site.Host host(String address) {
-        var host = site.host().on("lan", address + "/24").running(image);
+        var host = site.host().attach("lan", address + "/24").running(image);
         hosts.add(host);
         var names =
                 addresses.values().stream()
                         .map(pod -> pod + " " + file.value("serviceName") + "\n")
                         .collect(Collectors.joining());
-        hosts.forEach(each -> each.knowing(names));
+        hosts.forEach(each -> each.withHostsFile(names));
         return host;
     }
 

@@ -23,7 +23,7 @@ final class SteadyCaller {
             SteadyCalls.awaitFound(client);
             try (var calls = new SteadyCalls(client, PER_SECOND)) {
                 report("ready");
-                Commands.obey(_ -> finish(calls));
+                Commands.readEach(_ -> finish(calls));
             }
         }
     }

@@ -29,7 +29,7 @@ final class SteadyCalls implements AutoCloseable {
     private final Consumer<Boolean> call;
     private final long everyNanos;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Thread pace;
+    private final Thread pacer;
     private final AtomicInteger made = new AtomicInteger();
     private final Queue<RuntimeException> failed = new ConcurrentLinkedQueue<>();
     private final Queue<RuntimeException> unknown = new ConcurrentLinkedQueue<>();
@@ -47,12 +47,12 @@ final class SteadyCalls implements AutoCloseable {
     SteadyCalls(Consumer<Boolean> call, int perSecond) {
         this.call = call;
         this.everyNanos = Duration.ofSeconds(1).toNanos() / perSecond;
-        this.pace = Thread.ofPlatform().daemon().name("pace").start(this::run);
+        this.pacer = Thread.ofPlatform().daemon().name("pace").start(this::run);
     }
 
     private void run() {
         for (var next = System.nanoTime(); !stopped; next += everyNanos) {
-            until(next);
+            sleepUntil(next);
             var isRepeatable = made.incrementAndGet() % NOT_REPEATABLE_EVERY != 0;
             threads.execute(() -> call(isRepeatable));
         }
@@ -60,7 +60,7 @@ final class SteadyCalls implements AutoCloseable {
 
     /** Waits until the service is found. */
     static void awaitFound(ServiceClient client) {
-        var until = System.nanoTime() + Program.PATIENCE.toNanos();
+        var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         while (true) {
             try {
                 client.json(hello("GET"), ServiceNode.TEXT);
@@ -75,14 +75,14 @@ final class SteadyCalls implements AutoCloseable {
     }
 
     /** Waits until this many more calls have begun, and at least for the time that takes. */
-    void go(int calls) {
+    void awaitCalls(int calls) {
         var count = made.get() + calls;
-        until(System.nanoTime() + calls * everyNanos);
+        sleepUntil(System.nanoTime() + calls * everyNanos);
         // On a busy machine the thread that begins them may be behind.
         eventually(() -> made.get() > count);
     }
 
-    private static void until(long nanos) {
+    private static void sleepUntil(long nanos) {
         for (var left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
@@ -125,8 +125,8 @@ final class SteadyCalls implements AutoCloseable {
     void finish() {
         stopped = true;
         try {
-            pace.join();
-        } catch (InterruptedException inAHurry) {
+            pacer.join();
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         threads.close();

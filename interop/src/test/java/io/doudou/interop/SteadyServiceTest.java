@@ -21,7 +21,7 @@ class SteadyServiceTest {
     /** Enough for JIT compilation to finish, and for all buffers and connections to exist. */
     private static final int WARM_UP_CALLS = 5 * PER_SECOND;
 
-    @RegisterExtension private final MicroCast cast = MicroCast.atAddresses();
+    @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     @ParameterizedTest
     @ValueSource(strings = {"mucp", "http"})
@@ -29,15 +29,15 @@ class SteadyServiceTest {
         if (protocol.equals("http")) {
             Lane.soakOnly();
         }
-        var service = cast.java(GreeterNode.class, Map.of("GDD_PORT", "0"), "serve");
-        var address = URI.create(MicroCast.addressOf(service));
+        var service = programs.java(GreeterNode.class, Map.of("GDD_PORT", "0"), "serve");
+        var address = URI.create(TestPrograms.addressOf(service));
         var node = protocol + "://127.0.0.1:" + address.getPort();
-        var client = cast.application(Map.of("GREETER", node)).client("greeter");
+        var client = programs.application(Map.of("GREETER", node)).client("greeter");
         try (var calls = new SteadyCalls(repeatable -> hello(client), PER_SECOND)) {
-            calls.go(WARM_UP_CALLS);
+            calls.awaitCalls(WARM_UP_CALLS);
             var here = Footprint.now();
             var there = footprint(service);
-            calls.go(Math.toIntExact(Lane.calm().toSeconds()) * PER_SECOND);
+            calls.awaitCalls(Math.toIntExact(Lane.quietPeriod().toSeconds()) * PER_SECOND);
             Footprint.now().assertNotMoreThan(here);
             footprint(service).assertNotMoreThan(there);
             calls.finish();
@@ -51,7 +51,7 @@ class SteadyServiceTest {
     }
 
     private static Footprint footprint(Program service) {
-        service.tell("footprint");
+        service.send("footprint");
         return Footprint.of(service.expect("footprint\t.*"));
     }
 }

@@ -19,42 +19,42 @@ class StillProcessTest {
 
     private static final String GONE = "leave\t.*";
 
-    @AutoClose private final Cast cast = new Cast();
+    @AutoClose private final TestPeers peers = new TestPeers();
 
     @Test
     void aFloodThatFillsTheBuffersOfTheSystemIsSurvived() throws IOException {
-        var still = cast.javaProcess("still");
-        var place = still.address().split(":");
-        still.program().signal("STOP");
+        var suspended = peers.javaProcess("still");
+        var hostAndPort = suspended.address().split(":");
+        suspended.program().signal("STOP");
         try (var socket = new DatagramSocket()) {
             var garbage = new byte[1200];
-            var to = new InetSocketAddress(place[0], Integer.parseInt(place[1]));
+            var to = new InetSocketAddress(hostAndPort[0], Integer.parseInt(hostAndPort[1]));
             for (var i = 0; i < 50_000; i++) {
                 socket.send(new DatagramPacket(garbage, garbage.length, to));
             }
         }
-        still.program().signal("CONT");
+        suspended.program().signal("CONT");
 
-        var other = cast.java("other", "GDD_MEM_SEED", still.address());
-        Cast.awaitTogether(still, other);
-        other.tell("ping still");
+        var other = peers.java("other", "GDD_MEM_SEED", suspended.address());
+        TestPeers.awaitConverged(suspended, other);
+        other.send("ping still");
         other.expect("pinged\ttrue");
     }
 
     @Test
     void aProcessThatStandsStillForThreeSecondsIsNotDropped() {
-        var go = cast.go(GoLibrary.CURRENT, "go");
-        var java = cast.java("java", "GDD_MEM_SEED", go.address());
-        var still = cast.javaProcess("still", "GDD_MEM_SEED", go.address());
-        Cast.awaitTogether(go, java, still);
+        var go = peers.go(GoLibrary.CURRENT, "go");
+        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var suspended = peers.javaProcess("still", "GDD_MEM_SEED", go.address());
+        TestPeers.awaitConverged(go, java, suspended);
 
-        still.program().signal("STOP");
+        suspended.program().signal("STOP");
         java.program().expectNone(GONE, Duration.ofSeconds(3));
-        still.program().signal("CONT");
+        suspended.program().signal("CONT");
 
         java.program().expectNone(GONE, Duration.ofSeconds(5));
-        assertThat(go.program().told(GONE)).isEmpty();
-        Cast.awaitTogether(go, java, still);
+        assertThat(go.program().matchingLines(GONE)).isEmpty();
+        TestPeers.awaitConverged(go, java, suspended);
     }
 
     @ParameterizedTest
@@ -63,19 +63,19 @@ class StillProcessTest {
         if (seconds > 12) {
             Lane.soakOnly();
         }
-        var go = cast.go(GoLibrary.CURRENT, "go");
-        var java = cast.java("java", "GDD_MEM_SEED", go.address());
-        var still = cast.javaProcess("still", "GDD_MEM_SEED", go.address());
-        Cast.awaitTogether(go, java, still);
+        var go = peers.go(GoLibrary.CURRENT, "go");
+        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var suspended = peers.javaProcess("still", "GDD_MEM_SEED", go.address());
+        TestPeers.awaitConverged(go, java, suspended);
 
-        still.program().signal("STOP");
+        suspended.program().signal("STOP");
         var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         java.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
         go.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
         var left = Duration.ofNanos(until - System.nanoTime());
         java.program().expectNone("nothing to tell", left);
-        still.program().signal("CONT");
+        suspended.program().signal("CONT");
 
-        Cast.awaitOnly(Duration.ofSeconds(1), java, go, still);
+        TestPeers.awaitOnly(Duration.ofSeconds(1), java, go, suspended);
     }
 }

@@ -54,11 +54,11 @@ final class TopicsPeer {
         try (var application = Application.with(settings).start()) {
             var peer = new TopicsPeer(application);
             report("ready");
-            Commands.obey(line -> peer.act(line.split(" ")));
+            Commands.readEach(line -> peer.execute(line.split(" ")));
         }
     }
 
-    private void act(String[] words) {
+    private void execute(String[] words) {
         switch (words[0]) {
             case "subscribe" -> subscribe(words);
             case "tickets" -> listen();

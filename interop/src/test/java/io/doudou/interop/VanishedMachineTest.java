@@ -14,11 +14,11 @@ class VanishedMachineTest {
 
     @Test
     void itsCallsAreServedByTheOtherNodes() {
-        var one = site.host().on("lan", "10.9.0.1/24");
+        var one = site.host().attach("lan", "10.9.0.1/24");
         var seed = one.serve("GDD_MEM_NAME=one", "GDD_MEM_PORT=7946");
-        var two = site.host().on("lan", "10.9.0.2/24");
+        var two = site.host().attach("lan", "10.9.0.2/24");
         var other = two.serve("GDD_MEM_NAME=two", "GDD_MEM_SEED=10.9.0.1:7946");
-        var three = site.host().on("lan", "10.9.0.3/24");
+        var three = site.host().attach("lan", "10.9.0.3/24");
         var caller = three.call("GDD_MEM_NAME=three", "GDD_MEM_SEED=10.9.0.1:7946").ready();
         seed.ready().expect(".*two at .* joined");
         other.ready();
@@ -27,14 +27,14 @@ class VanishedMachineTest {
         // After this, connections to both nodes are open.
         assertCalls(caller);
 
-        two.vanishFrom("lan");
+        two.disconnectFrom("lan");
 
         assertCalls(caller);
     }
 
     private static void assertCalls(Program caller) {
         for (int i = 0; i < CALLS; i++) {
-            assertThat(caller.ask("John", "(answer|error)"))
+            assertThat(caller.request("John", "(answer|error)"))
                     .containsExactly("answer", "Hello John of Java");
         }
     }

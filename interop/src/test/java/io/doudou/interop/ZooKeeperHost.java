@@ -17,8 +17,8 @@ final class ZooKeeperHost {
     /** Serves at a port, with its data in a folder, until the process ends. */
     public static void main(String[] arguments) throws Exception {
         var port = Integer.parseInt(arguments[0]);
-        var place = new InstanceSpec(new File(arguments[1]), port, -1, -1, false, -1);
-        new TestingServer(place, false).start();
+        var spec = new InstanceSpec(new File(arguments[1]), port, -1, -1, false, -1);
+        new TestingServer(spec, false).start();
         System.out.println(READY);
         new CountDownLatch(1).await();
     }

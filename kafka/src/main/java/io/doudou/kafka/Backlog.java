@@ -65,16 +65,16 @@ final class Backlog {
     }
 
     synchronized boolean isFull() {
-        return waiting.size() >= messagesMax || bytes >= BYTES_MAX || !hasRoom();
+        return waiting.size() >= messagesMax || bytes >= BYTES_MAX || !hasCapacity();
     }
 
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         return budget.hasRoom(waiting.isEmpty());
     }
 
     /** Whether reading may go on after a pause. */
     synchronized boolean isLow() {
-        return waiting.size() <= messagesMax / 2 && bytes <= BYTES_MAX / 2 && hasRoom();
+        return waiting.size() <= messagesMax / 2 && bytes <= BYTES_MAX / 2 && hasCapacity();
     }
 
     synchronized boolean isEmpty() {
@@ -120,16 +120,16 @@ final class Backlog {
      * Drops the messages of partitions that another member gets, and waits for the one that is
      * being delivered.
      */
-    synchronized void revoke(Collection<TopicPartition> gone, long limitMillis)
+    synchronized void revoke(Collection<TopicPartition> revoked, long limitMillis)
             throws InterruptedException {
         waiting.removeIf(
                 item -> {
-                    var isGone = gone.contains(item.partition());
-                    count(isGone ? -item.message().bytes() : 0);
-                    return isGone;
+                    var isRevoked = revoked.contains(item.partition());
+                    count(isRevoked ? -item.message().bytes() : 0);
+                    return isRevoked;
                 });
         var end = ticker.nanos() + limitMillis * 1_000_000;
-        while (current != null && gone.contains(current.partition())) {
+        while (current != null && revoked.contains(current.partition())) {
             var left = (end - ticker.nanos()) / 1_000_000;
             if (left <= 0) {
                 return;

@@ -54,7 +54,7 @@ public final class KafkaBroker implements Broker {
      * The producer's {@code max.block.ms}: how long it waits for topic metadata or buffer memory.
      * It cannot be set per call, so it is short, and publishers retry until their own deadline.
      */
-    private static final Duration BLOCK = Duration.ofMillis(25);
+    private static final Duration MAX_BLOCK = Duration.ofMillis(25);
 
     /** Servers do not tell clients why they cannot store a message. */
     private static final String HINT =
@@ -70,7 +70,7 @@ public final class KafkaBroker implements Broker {
     private static final int HEARTBEAT_MILLIS = 500;
 
     /** The metadata refresh interval, within which subscriptions notice new partitions. */
-    private static final int PARTITIONS_MILLIS = 10_000;
+    private static final int METADATA_MAX_AGE_MILLIS = 10_000;
 
     /** The largest fetch of a subscription, in bytes. */
     private static final int FETCH_BYTES_MAX =
@@ -82,10 +82,10 @@ public final class KafkaBroker implements Broker {
     private final ClientSettings clients;
     private final Topics topics;
     private final Producer<byte[], byte[]> producer;
-    private final Duration session;
+    private final Duration sessionTimeout;
     private final Ticker ticker;
     private final Workers workers;
-    private final int publisher;
+    private final int partitionSeed;
     private final Courier.Office office;
     private final Subscriptions<LogSubscription> subscriptions = new Subscriptions<>();
 
@@ -98,11 +98,11 @@ public final class KafkaBroker implements Broker {
     public KafkaBroker(Settings settings, Ticker ticker, RandomGenerator random) {
         this.clients = new ClientSettings(settings);
         this.topics = new Topics(settings, PUBLISH_WAIT, ticker);
-        this.session = settings.get(KafkaOptions.SESSION);
+        this.sessionTimeout = settings.get(KafkaOptions.SESSION);
         this.ticker = ticker;
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::hand, ticker, random);
-        this.publisher = random.nextInt(Integer.MAX_VALUE);
+        this.office = new Courier.Office(this::publishNow, ticker, random);
+        this.partitionSeed = random.nextInt(Integer.MAX_VALUE);
         this.producer = producer(clients);
     }
 
@@ -114,7 +114,7 @@ public final class KafkaBroker implements Broker {
         own.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         own.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         own.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES_MAX);
-        own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCK.toMillis());
+        own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK.toMillis());
         own.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, limit);
         own.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, limit);
         own.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, RECORD_BYTES_MAX);
@@ -150,12 +150,14 @@ public final class KafkaBroker implements Broker {
         own.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         own.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        own.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, PARTITIONS_MILLIS);
+        own.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MILLIS);
         own.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES_MAX);
         if (!group.isEmpty()) {
             own.put(ConsumerConfig.GROUP_ID_CONFIG, group);
             own.put(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, HEARTBEAT_MILLIS);
-            own.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, Math.toIntExact(session.toMillis()));
+            own.put(
+                    ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
+                    Math.toIntExact(sessionTimeout.toMillis()));
             own.put(
                     ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
                     CooperativeStickyAssignor.class.getName());
@@ -177,20 +179,20 @@ public final class KafkaBroker implements Broker {
     @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
-        hand(topic, message.sentIn(CallScope.current()));
+        publishNow(topic, message.sentIn(CallScope.current()));
     }
 
     /** Publishes a message, also while this broker closes its subscriptions. */
-    void hand(String topic, Message message) {
-        var patience = CallScope.current().remaining(ticker, PUBLISH_WAIT);
-        var end = ticker.nanos() + patience.toNanos();
+    void publishNow(String topic, Message message) {
+        var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
+        var end = ticker.nanos() + timeout.toNanos();
         try {
-            var _ = topics.find(topic, patience);
+            var _ = topics.find(topic, timeout);
             await(send(topics.name(topic), message, end), left(end));
         } catch (TimeoutException late) {
             throw new Unknown(
                     "%s: Kafka did not confirm the message within %d ms; %s"
-                            .formatted(topic, patience.toMillis(), HINT),
+                            .formatted(topic, timeout.toMillis(), HINT),
                     late);
         } catch (ExecutionException failed) {
             throw refused(topic, failed.getCause() == null ? failed : failed.getCause());
@@ -210,7 +212,7 @@ public final class KafkaBroker implements Broker {
     private Future<?> send(String name, Message message, long end) throws InterruptedException {
         while (true) {
             try {
-                var partition = publisher % producer.partitionsFor(name).size();
+                var partition = partitionSeed % producer.partitionsFor(name).size();
                 var sent = producer.send(MessageEncoding.write(name, partition, message));
                 if (!hasTimedOut(sent) || !left(end).isPositive()) {
                     return sent;
@@ -239,28 +241,28 @@ public final class KafkaBroker implements Broker {
     }
 
     /** Waits without a timeout if the producer's own comes first, because timers are expensive. */
-    private static void await(Future<?> stored, Duration patience)
+    private static void await(Future<?> stored, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
-        if (patience.plus(BLOCK).compareTo(PUBLISH_WAIT) >= 0) {
+        if (timeout.plus(MAX_BLOCK).compareTo(PUBLISH_WAIT) >= 0) {
             stored.get();
         } else {
-            stored.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            stored.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
-    private RuntimeException refused(String topic, Throwable why) {
-        topics.failed(topic, why);
-        return switch (why) {
+    private RuntimeException refused(String topic, Throwable cause) {
+        topics.failed(topic, cause);
+        return switch (cause) {
             case RecordTooLargeException large ->
                     new IllegalArgumentException(
                             topic + ": the message is too large for Kafka: " + large.getMessage(),
                             large);
-            case AuthenticationException _, AuthorizationException _ -> topics.explained(why);
+            case AuthenticationException _, AuthorizationException _ -> topics.explained(cause);
             default ->
                     new Unknown(
                             "%s: Kafka may not have stored the message (%s); %s"
-                                    .formatted(topic, why, HINT),
-                            why);
+                                    .formatted(topic, cause, HINT),
+                            cause);
         };
     }
 
@@ -277,12 +279,12 @@ public final class KafkaBroker implements Broker {
         var subscription = new LogSubscription(this, topic, receiver, terms);
         try {
             subscription.begin();
-        } catch (ServiceException away) {
-            if (Topics.isRefusal(away) || away instanceof Cancelled) {
+        } catch (ServiceException failure) {
+            if (Topics.isRefusal(failure) || failure instanceof Cancelled) {
                 subscription.close();
-                throw away;
+                throw failure;
             }
-            subscription.warn(away);
+            subscription.warn(failure);
         }
         subscriptions.add(subscription);
         subscription.start();

@@ -52,18 +52,18 @@ final class LogSubscription implements Subscription {
     private static final Logger LOG = System.getLogger(LogSubscription.class.getName());
 
     /** How often the offsets of processed messages are committed. */
-    private static final Duration COMMIT = Duration.ofMillis(100);
+    private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
 
     /** How often to check whether an operator has changed the topic. */
-    private static final Duration FOLLOW = Duration.ofSeconds(1);
+    private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a rebalance waits for the message that is being delivered. */
-    private static final long HAND_OVER_MILLIS = 5000;
+    private static final long REBALANCE_WAIT_MILLIS = 5000;
 
     /** How long closing may take after the receiver has been interrupted. */
-    private static final Duration END_LIMIT = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final KafkaBroker broker;
     private final String topic;
@@ -82,16 +82,16 @@ final class LogSubscription implements Subscription {
     private final Map<TopicPartition, Long> positions = new HashMap<>();
 
     /** The id of the topic that the offsets refer to. Confined to the reading task. */
-    private Uuid id = Uuid.ZERO_UUID;
+    private Uuid topicId = Uuid.ZERO_UUID;
 
     /** Without a queue: the offsets at which to stop. Confined to the reading task. */
-    private Map<TopicPartition, Long> last = Map.of();
+    private Map<TopicPartition, Long> endOffsets = Map.of();
 
     /** The delivering thread reads this, too. */
     private volatile boolean isPaused;
 
     private long committedNanos;
-    private long followedNanos;
+    private long topicCheckedNanos;
 
     LogSubscription(KafkaBroker broker, String topic, Receiver receiver, Terms terms) {
         this.broker = broker;
@@ -114,7 +114,7 @@ final class LogSubscription implements Subscription {
         return topic;
     }
 
-    private boolean isOwn() {
+    private boolean hasNoQueue() {
         return terms.queue().isEmpty();
     }
 
@@ -124,12 +124,12 @@ final class LogSubscription implements Subscription {
 
     /** Sets the start position to the end of the topic; an existing group keeps its offsets. */
     void begin() {
-        if (isOwn()) {
-            positions.putAll(broker.topics().ends(topic));
+        if (hasNoQueue()) {
+            positions.putAll(broker.topics().endOffsets(topic));
         } else {
-            broker.topics().begin(topic, group());
+            broker.topics().initGroupOffsets(topic, group());
         }
-        id = broker.topics().find(topic).id();
+        topicId = broker.topics().find(topic).id();
         isBegun = true;
     }
 
@@ -138,8 +138,8 @@ final class LogSubscription implements Subscription {
         delivering.start();
     }
 
-    void warn(Exception away) {
-        reception.failed(away);
+    void warn(Exception unreachable) {
+        reception.failed(unreachable);
     }
 
     /** Reads with one consumer until that fails or the subscription ends. */
@@ -156,8 +156,8 @@ final class LogSubscription implements Subscription {
             }
         } catch (InterruptException stopped) {
             throw new InterruptedException("interrupted while reading " + topic);
-        } catch (ServiceException away) {
-            failed(away);
+        } catch (ServiceException unreachable) {
+            failed(unreachable);
         } catch (KafkaException failure) {
             failed(broker.topics().explained(failure));
         }
@@ -166,80 +166,80 @@ final class LogSubscription implements Subscription {
         }
     }
 
-    private void failed(ServiceException away) throws InterruptedException {
+    private void failed(ServiceException unreachable) throws InterruptedException {
         if (!closing) {
-            reception.failedAndPause(away);
+            reception.failedAndPause(unreachable);
         }
     }
 
-    private void read(Consumer<byte[], byte[]> from) throws InterruptedException {
+    private void read(Consumer<byte[], byte[]> client) throws InterruptedException {
         isPaused = false;
-        if (isOwn()) {
-            from.assign(positions.keySet());
-            positions.forEach(from::seek);
+        if (hasNoQueue()) {
+            client.assign(positions.keySet());
+            positions.forEach(client::seek);
         } else {
-            from.subscribe(List.of(broker.topics().name(topic)), new HandOver(from));
+            client.subscribe(List.of(broker.topics().name(topic)), new RebalanceListener(client));
         }
-        while (!isOver(from)) {
+        while (!shouldStop(client)) {
             var isBusy = backlog.hasProcessed() || !backlog.isEmpty();
             try {
-                backlog.add(read(from.poll(isBusy ? COMMIT : POLL)));
-                follow(from);
+                backlog.add(read(client.poll(isBusy ? COMMIT_INTERVAL : POLL_TIMEOUT)));
+                checkTopic(client);
             } catch (WakeupException woken) {
                 // Woken up to resume reading or to close.
             }
-            commitIfDue(from);
-            pauseOrResume(from);
+            commitIfDue(client);
+            pauseOrResume(client);
         }
-        leave(from);
+        leave(client);
     }
 
     /** Detects new partitions, and a topic that was deleted and recreated. */
-    private void follow(Consumer<byte[], byte[]> from) {
-        if (broker.ticker().nanos() - followedNanos < FOLLOW.toNanos()) {
+    private void checkTopic(Consumer<byte[], byte[]> client) {
+        if (broker.ticker().nanos() - topicCheckedNanos < TOPIC_CHECK_INTERVAL.toNanos()) {
             return;
         }
         try {
             var present = broker.topics().current(topic);
-            if (!present.id().equals(id)) {
-                id = present.id();
+            if (!present.id().equals(topicId)) {
+                topicId = present.id();
                 positions.clear();
-                from.seekToBeginning(from.assignment());
+                client.seekToBeginning(client.assignment());
             }
-            if (isOwn()) {
-                readAll(from, present.partitions());
+            if (hasNoQueue()) {
+                assignAll(client, present.partitions());
             }
             reception.recovered();
-        } catch (ServiceException away) {
-            reception.failed(away);
+        } catch (ServiceException unreachable) {
+            reception.failed(unreachable);
         }
-        followedNanos = broker.ticker().nanos();
+        topicCheckedNanos = broker.ticker().nanos();
     }
 
     /** Assigns new partitions, too; they are read from their first message. */
-    private void readAll(Consumer<byte[], byte[]> from, Collection<TopicPartition> partitions) {
+    private void assignAll(Consumer<byte[], byte[]> client, Collection<TopicPartition> partitions) {
         if (positions.keySet().containsAll(partitions)) {
             return;
         }
         partitions.forEach(each -> positions.putIfAbsent(each, 0L));
-        from.assign(positions.keySet());
-        positions.forEach(from::seek);
+        client.assign(positions.keySet());
+        positions.forEach(client::seek);
     }
 
     /** Without a queue, closing first processes the published messages, within the drain time. */
-    private boolean isOver(Consumer<byte[], byte[]> from) {
+    private boolean shouldStop(Consumer<byte[], byte[]> client) {
         if (!closing) {
             return false;
         }
-        if (!isOwn() || backlog.isClosed()) {
+        if (!hasNoQueue() || backlog.isClosed()) {
             return true;
         }
-        if (last.isEmpty()) {
-            last = broker.topics().ends(topic);
-            readAll(from, last.keySet());
+        if (endOffsets.isEmpty()) {
+            endOffsets = broker.topics().endOffsets(topic);
+            assignAll(client, endOffsets.keySet());
         }
         return backlog.isEmpty()
-                && last.entrySet().stream()
+                && endOffsets.entrySet().stream()
                         .allMatch(
                                 end -> positions.getOrDefault(end.getKey(), 0L) >= end.getValue());
     }
@@ -253,14 +253,14 @@ final class LogSubscription implements Subscription {
                         .ifPresent(items::add);
             }
         }
-        if (isOwn()) {
+        if (hasNoQueue()) {
             records.nextOffsets().forEach((each, next) -> positions.put(each, next.offset()));
         }
         return items;
     }
 
     private OffsetAndMetadata after(ConsumerRecord<byte[], byte[]> record) {
-        return new OffsetAndMetadata(record.offset() + 1, id.toString());
+        return new OffsetAndMetadata(record.offset() + 1, topicId.toString());
     }
 
     private Optional<Message> read(ConsumerRecord<byte[], byte[]> record) {
@@ -279,44 +279,44 @@ final class LogSubscription implements Subscription {
         }
     }
 
-    private void pauseOrResume(Consumer<byte[], byte[]> from) {
+    private void pauseOrResume(Consumer<byte[], byte[]> client) {
         if (isPaused ? backlog.isLow() : backlog.isFull()) {
             isPaused = !isPaused;
             if (!isPaused) {
-                from.resume(from.paused());
+                client.resume(client.paused());
             }
         }
         if (isPaused) {
             // Repeated, because a rebalance may have assigned further partitions.
-            from.pause(from.assignment());
+            client.pause(client.assignment());
         }
     }
 
-    private void commitIfDue(Consumer<byte[], byte[]> from) {
+    private void commitIfDue(Consumer<byte[], byte[]> client) {
         var now = broker.ticker().nanos();
-        if (now - committedNanos >= COMMIT.toNanos()) {
+        if (now - committedNanos >= COMMIT_INTERVAL.toNanos()) {
             committedNanos = now;
-            var processed = processed(from);
+            var processed = processed(client);
             if (!processed.isEmpty()) {
-                from.commitAsync(processed, (_, failure) -> committed(failure));
+                client.commitAsync(processed, (_, failure) -> committed(failure));
             }
         }
     }
 
     /** The offsets to commit, without those of partitions that have moved to other members. */
-    private Map<TopicPartition, OffsetAndMetadata> processed(Consumer<byte[], byte[]> from) {
+    private Map<TopicPartition, OffsetAndMetadata> processed(Consumer<byte[], byte[]> client) {
         var processed = new HashMap<>(backlog.takeProcessed());
-        if (isOwn()) {
+        if (hasNoQueue()) {
             return Map.of();
         }
-        processed.keySet().retainAll(from.assignment());
+        processed.keySet().retainAll(client.assignment());
         processed.values().removeIf(this::isOfDeletedTopic);
         return processed;
     }
 
     /** Offsets committed by earlier versions have no topic id. */
     private boolean isOfDeletedTopic(OffsetAndMetadata stored) {
-        return !stored.metadata().isEmpty() && !stored.metadata().equals(id.toString());
+        return !stored.metadata().isEmpty() && !stored.metadata().equals(topicId.toString());
     }
 
     private void committed(@Nullable Exception failure) {
@@ -326,21 +326,21 @@ final class LogSubscription implements Subscription {
         }
     }
 
-    private void commitNow(Consumer<byte[], byte[]> from) {
-        var processed = processed(from);
+    private void commitNow(Consumer<byte[], byte[]> client) {
+        var processed = processed(client);
         if (!processed.isEmpty()) {
             try {
-                from.commitSync(processed);
+                client.commitSync(processed);
             } catch (WakeupException woken) {
-                from.commitSync(processed);
+                client.commitSync(processed);
             }
         }
     }
 
-    private void leave(Consumer<byte[], byte[]> from) throws InterruptedException {
+    private void leave(Consumer<byte[], byte[]> client) throws InterruptedException {
         backlog.close();
         delivering.join(terms.drain());
-        commitNow(from);
+        commitNow(client);
     }
 
     /** One run of the delivering task. */
@@ -352,7 +352,7 @@ final class LogSubscription implements Subscription {
         }
         var isProcessed = false;
         try {
-            isProcessed = dispatcher.isProcessed(next.message()) || isSkipped(next);
+            isProcessed = dispatcher.isProcessed(next.message()) || skipIfRefused(next);
         } finally {
             backlog.done(isProcessed);
         }
@@ -366,7 +366,7 @@ final class LogSubscription implements Subscription {
     }
 
     /** A message whose dead letter Kafka refuses would block its partition for ever. */
-    private boolean isSkipped(Backlog.Item failed) {
+    private boolean skipIfRefused(Backlog.Item failed) {
         if (!dispatcher.isRefused()) {
             return false;
         }
@@ -398,7 +398,7 @@ final class LogSubscription implements Subscription {
             wake();
             return;
         }
-        if (!isOwn()) {
+        if (!hasNoQueue()) {
             dispatcher.close();
         }
         wake();
@@ -407,7 +407,7 @@ final class LogSubscription implements Subscription {
                 dispatcher.close();
                 backlog.close();
                 wake();
-                if (!reading.join(END_LIMIT)) {
+                if (!reading.join(CLOSE_TIMEOUT)) {
                     reading.close();
                 }
             }
@@ -424,41 +424,41 @@ final class LogSubscription implements Subscription {
     }
 
     /** Commits offsets before partitions move to another member. */
-    private final class HandOver implements ConsumerRebalanceListener {
+    private final class RebalanceListener implements ConsumerRebalanceListener {
 
-        private final Consumer<byte[], byte[]> from;
+        private final Consumer<byte[], byte[]> client;
 
-        HandOver(Consumer<byte[], byte[]> from) {
-            this.from = from;
+        RebalanceListener(Consumer<byte[], byte[]> client) {
+            this.client = client;
         }
 
         @Override
-        public void onPartitionsRevoked(Collection<TopicPartition> gone) {
+        public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
             try {
-                backlog.revoke(gone, HAND_OVER_MILLIS);
+                backlog.revoke(revoked, REBALANCE_WAIT_MILLIS);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
-            commitNow(from);
+            commitNow(client);
         }
 
         /** The previous owner may have committed offsets of a topic that has since been deleted. */
         @Override
-        public void onPartitionsAssigned(Collection<TopicPartition> more) {
-            var stored = new HashMap<>(from.committed(Set.copyOf(more)));
+        public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
+            var stored = new HashMap<>(client.committed(Set.copyOf(assigned)));
             stored.values().removeIf(each -> each == null || !isOfDeletedTopic(each));
             if (!stored.isEmpty()) {
-                id = broker.topics().findAgain(topic).id();
+                topicId = broker.topics().findAgain(topic).id();
                 stored.values().removeIf(each -> !isOfDeletedTopic(each));
-                stored.keySet().forEach(each -> from.seekToBeginning(Set.of(each)));
+                stored.keySet().forEach(each -> client.seekToBeginning(Set.of(each)));
             }
         }
 
         /** Commits nothing, because another member already owns these partitions. */
         @Override
-        public void onPartitionsLost(Collection<TopicPartition> gone) {
+        public void onPartitionsLost(Collection<TopicPartition> revoked) {
             try {
-                backlog.revoke(gone, 0);
+                backlog.revoke(revoked, 0);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

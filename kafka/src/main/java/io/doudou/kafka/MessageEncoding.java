@@ -35,17 +35,17 @@ final class MessageEncoding {
      * @throws IllegalArgumentException when it exceeds the limits of a message
      */
     static Message read(ConsumerRecord<byte[], byte[]> record) {
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         for (var header : record.headers()) {
             if (header.value() != null && !header.key().isBlank()) {
-                fields.put(
+                headers.put(
                         Message.clean(header.key()),
                         Message.clean(new String(header.value(), UTF_8)));
             }
         }
         if (record.key() != null) {
-            fields.putIfAbsent(Message.KEY, Message.clean(new String(record.key(), UTF_8)));
+            headers.putIfAbsent(Message.KEY, Message.clean(new String(record.key(), UTF_8)));
         }
-        return Message.of(fields, record.value() == null ? new byte[0] : record.value());
+        return Message.of(headers, record.value() == null ? new byte[0] : record.value());
     }
 }

@@ -48,34 +48,34 @@ final class Topics implements AutoCloseable {
     private static final int READABLE_CHARS = 100;
 
     /** How long a new topic may be unknown to some servers. */
-    private static final Duration HEARD_OF = Duration.ofSeconds(5);
+    private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** How long {@link #current} uses the cache; an operator may change a topic at any time. */
-    private static final Duration CURRENT = Duration.ofSeconds(1);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
     private final Admin admin;
     private final Ticker ticker;
     private final String servers;
     private final String prefix;
     private final int partitionsWanted;
-    private final Map<String, Found> found = new ConcurrentHashMap<>();
+    private final Map<String, TopicInfo> cache = new ConcurrentHashMap<>();
 
     /** The requests that publishers wait for, by topic. */
-    private final Map<String, Future<Found>> finding = new ConcurrentHashMap<>();
+    private final Map<String, Future<TopicInfo>> pendingLookups = new ConcurrentHashMap<>();
 
     /** Cached topic metadata. A topic that is recreated under the same name has a new id. */
-    record Found(Uuid id, List<TopicPartition> partitions, long nanos) {}
+    record TopicInfo(Uuid id, List<TopicPartition> partitions, long nanos) {}
 
-    private Found found(String name, Uuid id, int partitions) {
+    private TopicInfo topicInfo(String name, Uuid id, int partitions) {
         var all = IntStream.range(0, partitions).mapToObj(each -> new TopicPartition(name, each));
-        return new Found(id, all.toList(), ticker.nanos());
+        return new TopicInfo(id, all.toList(), ticker.nanos());
     }
 
-    Topics(Settings settings, Duration patience, Ticker ticker) {
+    Topics(Settings settings, Duration timeout, Ticker ticker) {
         this.ticker = ticker;
-        var limit = Math.toIntExact(patience.toMillis());
+        var limit = Math.toIntExact(timeout.toMillis());
         this.servers = ClientSettings.servers(settings);
         this.prefix = settings.get(KafkaOptions.PREFIX);
         this.partitionsWanted = settings.get(KafkaOptions.PARTITIONS);
@@ -118,13 +118,13 @@ final class Topics implements AutoCloseable {
      *
      * @throws Unreachable when the servers are down or refuse the request
      */
-    Found find(String topic) {
-        var known = found.get(topic);
+    TopicInfo find(String topic) {
+        var known = cache.get(topic);
         if (known != null) {
             return known;
         }
         var present = describeOrCreate(name(topic));
-        found.put(topic, present);
+        cache.put(topic, present);
         return present;
     }
 
@@ -132,104 +132,108 @@ final class Topics implements AutoCloseable {
      * Finds a topic with a timeout. The request continues after the timeout, so that publishers
      * with short deadlines eventually succeed.
      */
-    Found find(String topic, Duration patience) throws InterruptedException {
-        var known = found.get(topic);
+    TopicInfo find(String topic, Duration timeout) throws InterruptedException {
+        var known = cache.get(topic);
         if (known != null) {
             return known;
         }
         try {
-            return finding.computeIfAbsent(topic, this::startFinding)
-                    .get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return pendingLookups
+                    .computeIfAbsent(topic, this::startFinding)
+                    .get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException why ? why : explained(failed);
+            throw failed.getCause() instanceof RuntimeException cause ? cause : explained(failed);
         } catch (java.util.concurrent.TimeoutException late) {
             throw new Unreachable(
                     "%s: Kafka at %s did not respond within %d ms"
-                            .formatted(topic, servers, patience.toMillis()),
+                            .formatted(topic, servers, timeout.toMillis()),
                     late);
         }
     }
 
-    private Future<Found> startFinding(String topic) {
+    private Future<TopicInfo> startFinding(String topic) {
         var task = new FutureTask<>(() -> findForPublishers(topic));
         Thread.ofVirtual().name("doudou-kafka-topic").start(task);
         return task;
     }
 
-    private Found findForPublishers(String topic) {
+    private TopicInfo findForPublishers(String topic) {
         try {
             return find(topic);
         } finally {
-            finding.remove(topic);
+            pendingLookups.remove(topic);
         }
     }
 
     /** Finds a topic in recent metadata: an operator may have deleted it or added partitions. */
-    Found current(String topic) {
-        var known = found.get(topic);
-        if (known != null && ticker.nanos() - known.nanos() < CURRENT.toNanos()) {
+    TopicInfo current(String topic) {
+        var known = cache.get(topic);
+        if (known != null && ticker.nanos() - known.nanos() < CACHE_TTL.toNanos()) {
             return known;
         }
         return findAgain(topic);
     }
 
     /** Finds a topic, bypassing the cache. */
-    Found findAgain(String topic) {
-        found.remove(topic);
+    TopicInfo findAgain(String topic) {
+        cache.remove(topic);
         return find(topic);
     }
 
     /** Handles a failure: if the topic was deleted, the next message recreates it. */
-    void failed(String topic, Throwable why) {
-        if (isUnknown(why) || why instanceof TimeoutException || isUnknown(why.getCause())) {
-            found.remove(topic);
+    void failed(String topic, Throwable cause) {
+        if (isUnknownTopic(cause)
+                || cause instanceof TimeoutException
+                || isUnknownTopic(cause.getCause())) {
+            cache.remove(topic);
         }
     }
 
-    private static boolean isUnknown(@Nullable Throwable why) {
-        return why instanceof UnknownTopicOrPartitionException;
+    private static boolean isUnknownTopic(@Nullable Throwable cause) {
+        return cause instanceof UnknownTopicOrPartitionException;
     }
 
-    private Found describeOrCreate(String name) {
+    private TopicInfo describeOrCreate(String name) {
         try {
             return describe(name);
         } catch (Unreachable refused) {
-            if (isUnknown(refused.getCause())) {
+            if (isUnknownTopic(refused.getCause())) {
                 return create(name);
             }
             throw refused;
         }
     }
 
-    private Found describe(String name) {
+    private TopicInfo describe(String name) {
         var described =
                 result(admin.describeTopics(List.of(name)).allTopicNames())
                         .values()
                         .iterator()
                         .next();
-        return found(name, described.topicId(), described.partitions().size());
+        return topicInfo(name, described.topicId(), described.partitions().size());
     }
 
-    private Found create(String name) {
+    private TopicInfo create(String name) {
         var wanted = new NewTopic(name, Optional.of(partitionsWanted), Optional.empty());
         try {
             var created = admin.createTopics(List.of(wanted));
-            return found(name, result(created.topicId(name)), result(created.numPartitions(name)));
+            return topicInfo(
+                    name, result(created.topicId(name)), result(created.numPartitions(name)));
         } catch (Unreachable refused) {
             if (refused.getCause() instanceof TopicExistsException) {
-                return whenHeardOf(() -> describe(name));
+                return retryWhileUnknown(() -> describe(name));
             }
             throw refused;
         }
     }
 
     /** The end offsets of a topic, including those of new partitions. */
-    Map<TopicPartition, Long> ends(String topic) {
+    Map<TopicPartition, Long> endOffsets(String topic) {
         var wanted =
                 findAgain(topic).partitions().stream()
                         .collect(toMap(each -> each, _ -> OffsetSpec.latest()));
         var ends = new HashMap<TopicPartition, Long>();
-        whenHeardOf(() -> result(admin.listOffsets(wanted).all()))
+        retryWhileUnknown(() -> result(admin.listOffsets(wanted).all()))
                 .forEach((partition, end) -> ends.put(partition, end.offset()));
         return ends;
     }
@@ -239,13 +243,13 @@ final class Topics implements AutoCloseable {
      * href="https://kafka.apache.org/37/javadoc/org/apache/kafka/clients/admin/Admin.html">may take
      * seconds</a>, see {@code createTopics}.
      */
-    private <T> T whenHeardOf(Supplier<T> question) {
-        var end = ticker.nanos() + HEARD_OF.toNanos();
+    private <T> T retryWhileUnknown(Supplier<T> request) {
+        var end = ticker.nanos() + PROPAGATION_TIMEOUT.toNanos();
         while (true) {
             try {
-                return question.get();
+                return request.get();
             } catch (Unreachable refused) {
-                if (!isUnknown(refused.getCause()) || ticker.nanos() - end >= 0) {
+                if (!isUnknownTopic(refused.getCause()) || ticker.nanos() - end >= 0) {
                     throw refused;
                 }
                 pause();
@@ -255,7 +259,7 @@ final class Topics implements AutoCloseable {
 
     private void pause() {
         try {
-            ticker.sleep(LOOK);
+            ticker.sleep(POLL_INTERVAL);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while waiting for a topic of Kafka", stopped);
@@ -270,8 +274,8 @@ final class Topics implements AutoCloseable {
      * href="https://kafka.apache.org/37/javadoc/org/apache/kafka/clients/admin/Admin.html">refuse</a>
      * {@code alterConsumerGroupOffsets} for a group that has members.
      */
-    void begin(String topic, String group) {
-        var ends = ends(topic);
+    void initGroupOffsets(String topic, String group) {
+        var ends = endOffsets(topic);
         var id = find(topic).id();
         var offsets = result(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
         if (!offsets.isEmpty()) {

@@ -38,7 +38,7 @@ class KafkaFullDiskTest {
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("disk");
             assertThat(stored).isNotEmpty();
-            server.beginWith(4 * MEGABYTES);
+            server.restartWithDisk(4 * MEGABYTES);
             publish(broker, "last");
             var received = new ArrayList<String>();
             while (!received.contains("last")) {

@@ -89,7 +89,7 @@ class KafkaRecordsTest {
             throws Exception {
         KafkaServer.shared()
                 .createTopic(settings, "orders.dead", Map.of("max.message.bytes", "10000"));
-        Receiver choosy =
+        Receiver failsOnLarge =
                 each -> {
                     if (each.message().bodyBytes() > 10_000) {
                         throw new IllegalStateException("on purpose");
@@ -98,7 +98,7 @@ class KafkaRecordsTest {
                 };
         try (var broker = broker();
                 var log = new LogLines(LogSubscription.class)) {
-            broker.subscribe("orders", choosy, Terms.queue("billing").attempts(1));
+            broker.subscribe("orders", failsOnLarge, Terms.queue("billing").attempts(1));
             broker.publish("orders", Message.of(new byte[20_000]));
             broker.publish("orders", Message.of("next"));
             assertThat(got.poll(30, TimeUnit.SECONDS)).extracting(Message::text).isEqualTo("next");

@@ -166,7 +166,7 @@ final class KafkaServer implements AutoCloseable {
     void addPartitions(Settings settings, String topic, int total) throws Exception {
         var more =
                 Map.of(settings.get(KafkaOptions.PREFIX) + topic, NewPartitions.increaseTo(total));
-        try (var admin = operator(settings)) {
+        try (var admin = admin(settings)) {
             admin.createPartitions(more).all().get();
         }
     }
@@ -175,14 +175,14 @@ final class KafkaServer implements AutoCloseable {
     void createTopic(Settings settings, String topic, Map<String, String> configuration)
             throws Exception {
         var wanted = new NewTopic(settings.get(KafkaOptions.PREFIX) + topic, 1, (short) 1);
-        try (var admin = operator(settings)) {
+        try (var admin = admin(settings)) {
             admin.createTopics(List.of(wanted.configs(configuration))).all().get();
         }
     }
 
     /** The sum of the offsets that a consumer group of these settings has stored. */
     long committed(Settings settings, String group) throws Exception {
-        try (var admin = operator(settings)) {
+        try (var admin = admin(settings)) {
             var offsets = admin.listConsumerGroupOffsets(settings.get(KafkaOptions.PREFIX) + group);
             return offsets.partitionsToOffsetAndMetadata().get().values().stream()
                     .mapToLong(OffsetAndMetadata::offset)
@@ -196,16 +196,16 @@ final class KafkaServer implements AutoCloseable {
     }
 
     /** Deletes a topic and recreates it so quickly that few clients notice. */
-    void renewTopic(Settings settings, String topic) throws Exception {
+    void recreateTopic(Settings settings, String topic) throws Exception {
         var name = settings.get(KafkaOptions.PREFIX) + topic;
         var again = new NewTopic(name, settings.get(KafkaOptions.PARTITIONS), (short) 1);
-        try (var admin = operator(settings)) {
+        try (var admin = admin(settings)) {
             admin.deleteTopics(List.of(name)).all().get();
-            eventually(() -> isThere(admin.createTopics(List.of(again))));
+            eventually(() -> isCreated(admin.createTopics(List.of(again))));
         }
     }
 
-    private static boolean isThere(CreateTopicsResult created) throws InterruptedException {
+    private static boolean isCreated(CreateTopicsResult created) throws InterruptedException {
         try {
             created.all().get();
             return true;
@@ -214,12 +214,12 @@ final class KafkaServer implements AutoCloseable {
         }
     }
 
-    private static Admin operator(Settings settings) {
+    private static Admin admin(Settings settings) {
         return Admin.create(new ClientSettings(settings).with(Map.of()));
     }
 
     /** Waits until it has ended by itself, and starts it again on a larger disk. */
-    void beginWith(int megabytes) throws IOException, InterruptedException {
+    void restartWithDisk(int megabytes) throws IOException, InterruptedException {
         process.awaitEnd();
         disk.orElseThrow().resize(megabytes);
         begin();

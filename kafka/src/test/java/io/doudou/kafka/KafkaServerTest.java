@@ -69,19 +69,19 @@ class KafkaServerTest {
     void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
         var stored = ConcurrentHashMap.<String>newKeySet();
         var some = new CountDownLatch(200);
-        var isEnough = new AtomicBoolean();
+        var shouldStop = new AtomicBoolean();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
             var shared = receivedSet(broker, "orders", Terms.queue("billing"));
             var alone = receivedSet(broker, "orders", Terms.alone());
             var publishing =
-                    Thread.ofVirtual().start(() -> publish(publisher, stored, some, isEnough));
+                    Thread.ofVirtual().start(() -> publish(publisher, stored, some, shouldStop));
             some.await();
             server.kill();
             server.begin();
             var before = stored.size();
             eventually(() -> stored.size() > before + 100);
-            isEnough.set(true);
+            shouldStop.set(true);
             publishing.join();
             eventually(() -> shared.containsAll(stored) && alone.containsAll(stored));
             assertThat(broker.workers()).allMatch(each -> each.restarts() == 0);
@@ -90,14 +90,14 @@ class KafkaServerTest {
 
     /** Publishes each message until the broker has stored it. */
     private static void publish(
-            Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean isEnough) {
-        for (int i = 0; !isEnough.get(); ) {
+            Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean shouldStop) {
+        for (int i = 0; !shouldStop.get(); ) {
             try {
                 broker.publish("orders", Message.of("" + i));
                 stored.add("" + i++);
                 some.countDown();
-            } catch (ServiceException away) {
-                assertThat(away.getMessage()).contains("Kafka");
+            } catch (ServiceException unreachable) {
+                assertThat(unreachable.getMessage()).contains("Kafka");
             }
         }
     }
@@ -205,7 +205,7 @@ class KafkaServerTest {
                 var text = "message " + round;
                 eventually(() -> isPublished(broker, "orders", text));
                 eventually(() -> alone.contains(text) && shared.contains(text));
-                server.renewTopic(settings, "orders");
+                server.recreateTopic(settings, "orders");
             }
         }
     }

@@ -130,9 +130,9 @@ final class ApiServer implements AutoCloseable {
                 "?watch=1&allowWatchBookmarks=true&timeoutSeconds=%d&resourceVersion=%s"
                         .formatted(watch.toSeconds(), version);
         var limit = watch.plus(timeout);
-        var isBegun = new AtomicBoolean();
+        var isAccepted = new AtomicBoolean();
         try {
-            var lines = lines(accepted, event, isBegun);
+            var lines = lines(accepted, event, isAccepted);
             var response = server.send(request(query), lines, limit);
             if (response.statusCode() == GONE) {
                 throw new Gone();
@@ -140,10 +140,10 @@ final class ApiServer implements AutoCloseable {
             if (response.statusCode() != OK) {
                 throw refusal(response.statusCode(), response.body());
             }
-        } catch (Unreachable cut) {
+        } catch (Unreachable disconnected) {
             // Load balancers and restarts break watches; the next one detects an outage.
-            if (!isBegun.get()) {
-                throw cut;
+            if (!isAccepted.get()) {
+                throw disconnected;
             }
         }
     }
@@ -157,10 +157,10 @@ final class ApiServer implements AutoCloseable {
 
     /** Returns the body of an error response; otherwise streams the lines and returns "". */
     private static BodyHandler<String> lines(
-            Runnable accepted, Consumer<String> event, AtomicBoolean isBegun) {
-        return head -> {
-            isBegun.set(head.statusCode() == OK);
-            if (!isBegun.get()) {
+            Runnable accepted, Consumer<String> event, AtomicBoolean isAccepted) {
+        return responseInfo -> {
+            isAccepted.set(responseInfo.statusCode() == OK);
+            if (!isAccepted.get()) {
                 return BodySubscribers.ofString(UTF_8);
             }
             accepted.run();

@@ -84,11 +84,11 @@ public final class KubernetesRegistry implements Registry {
         if (service.nodes().isEmpty()) {
             throw new IllegalArgumentException("service " + service.name() + " has no node");
         }
-        await(service.name());
+        expectListed(service.name());
         follower.begin();
     }
 
-    private synchronized void await(String name) {
+    private synchronized void expectListed(String name) {
         awaitedNanos.putIfAbsent(name, ticker.nanos());
     }
 
@@ -127,7 +127,7 @@ public final class KubernetesRegistry implements Registry {
     @Override
     public List<Service> lookup(String name) {
         requireOpen();
-        follower.require();
+        follower.ensureLoaded();
         return known.getOrDefault(name, List.of());
     }
 
@@ -135,7 +135,7 @@ public final class KubernetesRegistry implements Registry {
     @Override
     public List<String> list() {
         requireOpen();
-        follower.require();
+        follower.ensureLoaded();
         return List.copyOf(new TreeSet<>(known.keySet()));
     }
 
@@ -193,7 +193,7 @@ public final class KubernetesRegistry implements Registry {
         }
 
         @Override
-        public void checked() {
+        public void beforeWatch() {
             checkOwn();
         }
 

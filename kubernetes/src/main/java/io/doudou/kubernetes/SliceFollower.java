@@ -38,7 +38,7 @@ final class SliceFollower implements AutoCloseable {
         void removed(Slice slice);
 
         /** Called before each attempt to watch, once the slices have been listed. */
-        void checked();
+        void beforeWatch();
     }
 
     private static final Logger LOG = System.getLogger(SliceFollower.class.getName());
@@ -47,7 +47,7 @@ final class SliceFollower implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /** The pause after a failure. */
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private static final JsonFields LIST = JsonFields.none().optional("metadata").optional("items");
 
@@ -63,7 +63,7 @@ final class SliceFollower implements AutoCloseable {
     /** The resource version to resume from; empty to list again. Guarded by this. */
     private String version = "";
 
-    private volatile boolean isKnown;
+    private volatile boolean isLoaded;
     private volatile boolean isClosed;
 
     /** Set by the worker, and cleared by the HTTP client's thread while the worker waits for it. */
@@ -86,8 +86,8 @@ final class SliceFollower implements AutoCloseable {
      *
      * @throws Unreachable when they cannot be loaded
      */
-    void require() {
-        if (!isKnown) {
+    void ensureLoaded() {
+        if (!isLoaded) {
             listOnce();
             worker.start();
         }
@@ -102,15 +102,15 @@ final class SliceFollower implements AutoCloseable {
     private void follow() throws InterruptedException {
         try {
             listOnce();
-            view.checked();
+            view.beforeWatch();
             server.watch(version(), this::recovered, this::received);
             ticker.sleep(PAUSE);
         } catch (Gone tooOld) {
             listAgain();
-        } catch (Unreachable | Malformed away) {
+        } catch (Unreachable | Malformed failure) {
             if (!isClosed) {
-                failed(away);
-                ticker.sleep(RETRY);
+                failed(failure);
+                ticker.sleep(RETRY_PAUSE);
             }
         }
     }
@@ -132,7 +132,7 @@ final class SliceFollower implements AutoCloseable {
         }
         view.replaced(all);
         version = listed;
-        isKnown = true;
+        isLoaded = true;
     }
 
     private static String readList(JsonReader in, List<Slice> all) {
@@ -204,8 +204,8 @@ final class SliceFollower implements AutoCloseable {
         worker.recovered();
     }
 
-    private void failed(ServiceException away) {
-        var reason = String.valueOf(away.getMessage());
+    private void failed(ServiceException failure) {
+        var reason = String.valueOf(failure.getMessage());
         worker.hindered(reason);
         LOG.log(
                 isFailing ? Level.DEBUG : Level.WARNING,

@@ -15,11 +15,11 @@ import java.time.Duration;
 class KubernetesRegistryContractTest extends RegistryContract {
 
     @TempDir private Path account;
-    @AutoClose private StandInApi api;
+    @AutoClose private FakeApiServer api;
 
     @Override
     protected Registry open() throws Exception {
-        api = new StandInApi(account);
+        api = new FakeApiServer(account);
         return new KubernetesRegistry(api.settings(), Ticker.system());
     }
 

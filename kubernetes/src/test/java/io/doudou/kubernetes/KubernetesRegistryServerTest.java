@@ -37,12 +37,12 @@ import java.util.stream.IntStream;
 class KubernetesRegistryServerTest {
 
     @TempDir private Path account;
-    private StandInApi api;
+    private FakeApiServer api;
     private KubernetesRegistry registry;
 
     @BeforeEach
     void start() throws Exception {
-        api = new StandInApi(account);
+        api = new FakeApiServer(account);
         registry = new KubernetesRegistry(api.settings(), Ticker.system());
     }
 
@@ -58,7 +58,7 @@ class KubernetesRegistryServerTest {
             api.awaitWatches(1);
             api.add(orders("a"));
             until(watch, "a");
-            api.cut();
+            api.breakWatches();
             api.add(orders("b"));
             until(watch, "a", "b");
         }
@@ -71,13 +71,13 @@ class KubernetesRegistryServerTest {
         try (var watch = registry.watch("orders")) {
             until(watch, "a", "b");
             api.awaitWatches(1);
-            api.answer(503);
+            api.respondWith(503);
             api.awaitRefusals(1);
             api.remove(orders("a"));
             api.add(orders("c"));
             api.forgetEvents();
             assertThat(ids(registry.lookup("orders"))).containsExactly("a", "b");
-            api.answer(200);
+            api.respondWith(200);
             until(watch, "b", "c");
         }
         assertThat(api.lists()).isEqualTo(2);
@@ -102,12 +102,12 @@ class KubernetesRegistryServerTest {
                 var own = new KubernetesRegistry(api.settings(), ticker)) {
             assertThat(own.lookup("orders")).isEmpty();
             api.awaitWatches(1);
-            api.answer(403);
+            api.respondWith(403);
             advanceUntil(ticker, () -> api.refusals() >= 3);
             assertThat(log.with("responds again")).isEmpty();
             assertThat(own.workers()).anyMatch(worker -> worker.failingSince().isPresent());
 
-            api.answer(200);
+            api.respondWith(200);
 
             advanceUntil(ticker, () -> !log.with("responds again").isEmpty());
             eventually(() -> own.workers().stream().allMatch(it -> it.failingSince().isEmpty()));
@@ -124,11 +124,11 @@ class KubernetesRegistryServerTest {
 
     @Test
     void aRefusalNamesTheRoleThatIsMissing() {
-        api.answer(403);
+        api.respondWith(403);
         assertThatThrownBy(() -> registry.lookup("orders"))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("a role that may list and watch endpointslices");
-        api.answer(200);
+        api.respondWith(200);
         assertThat(registry.lookup("orders")).isEmpty();
     }
 
@@ -234,7 +234,7 @@ class KubernetesRegistryServerTest {
             own.register(orders("a"));
             api.awaitWatches(1);
             ticker.advance(Duration.ofSeconds(61));
-            api.cut();
+            api.breakWatches();
             ticker.awaitSleepers(1);
             ticker.advance(Duration.ofSeconds(1));
             log.await("offers orders");

@@ -37,7 +37,7 @@ record Log4j(LoggerContext context) {
     /** Whether a configuration file or the program has configured Log4j. */
     boolean isConfigured() {
         return !(context.getConfiguration() instanceof DefaultConfiguration)
-                || !appenders().stream().allMatch(Log4j::isOfFallback);
+                || !appenders().stream().allMatch(Log4j::isFallbackAppender);
     }
 
     private List<Appender> appenders() {
@@ -49,7 +49,7 @@ record Log4j(LoggerContext context) {
     }
 
     /** Without a configuration Log4j writes errors to an appender with a number in its name. */
-    private static boolean isOfFallback(Appender appender) {
+    private static boolean isFallbackAppender(Appender appender) {
         return appender instanceof HandlerAppender
                 || (appender instanceof ConsoleAppender
                         && appender.getName().startsWith("DefaultConsole"));

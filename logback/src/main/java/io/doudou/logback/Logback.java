@@ -43,7 +43,7 @@ record Logback(LoggerContext context) {
     boolean isConfigured() {
         var appenders = new ArrayList<Appender<ILoggingEvent>>();
         root().iteratorForAppenders().forEachRemaining(appenders::add);
-        return !isFallback() || !appenders.stream().allMatch(Logback::isOfFallback);
+        return !isFallback() || !appenders.stream().allMatch(Logback::isFallbackAppender);
     }
 
     /** Logback configures itself without a configuration, and records which configurator did. */
@@ -52,7 +52,7 @@ record Logback(LoggerContext context) {
                 .anyMatch(status -> status.getOrigin() instanceof BasicConfigurator);
     }
 
-    private static boolean isOfFallback(Appender<ILoggingEvent> appender) {
+    private static boolean isFallbackAppender(Appender<ILoggingEvent> appender) {
         return appender instanceof HandlerAppender || FALLBACK.equals(appender.getName());
     }
 

@@ -25,9 +25,9 @@ final class CachedCheck {
     }
 
     /** The current run, even if it has exceeded its time limit, or a new one. */
-    synchronized CheckRun begun() {
+    synchronized CheckRun currentOrStart() {
         var run = last;
-        if (run == null || run.isOver()) {
+        if (run == null || run.isFinished()) {
             run = CheckRun.start(check, body, run, ticker);
             last = run;
         }

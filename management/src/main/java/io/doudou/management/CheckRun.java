@@ -25,11 +25,11 @@ final class CheckRun {
     private volatile boolean hasReturned;
 
     // The result of the previous run, if there was one.
-    private final @Nullable CheckResult before;
+    private final @Nullable CheckResult previousResult;
 
-    private CheckRun(Check check, Body body, @Nullable CheckResult before, Ticker ticker) {
+    private CheckRun(Check check, Body body, @Nullable CheckResult previousResult, Ticker ticker) {
         this.check = check;
-        this.before = before;
+        this.previousResult = previousResult;
         this.ticker = ticker;
         this.beganNanos = ticker.nanos();
         // A platform thread: a virtual one would run on the event loop of the request.
@@ -52,41 +52,41 @@ final class CheckRun {
      * @param previous its previous run, which is over; null: there was none
      */
     static CheckRun start(Check check, Body body, @Nullable CheckRun previous, Ticker ticker) {
-        var before = previous == null ? null : previous.result.join();
-        var run = new CheckRun(check, body, before, ticker);
+        var previousResult = previous == null ? null : previous.result.join();
+        var run = new CheckRun(check, body, previousResult, ticker);
         run.thread.start();
         return run;
     }
 
     /** Whether the check may run again: this run has a result, and its code has returned. */
-    boolean isOver() {
+    boolean isFinished() {
         return result.isDone() && hasReturned;
     }
 
     /** Waits for the check until {@code endNanos}, and then returns the previous result. */
     CheckResult await(long endNanos) throws InterruptedException {
-        var left = endNanos - ticker.nanos();
-        if (limitLeft() <= left) {
+        var remaining = endNanos - ticker.nanos();
+        if (remainingNanos() <= remaining) {
             return await();
         }
         try {
-            return result.get(Math.max(0, left), TimeUnit.NANOSECONDS);
+            return result.get(Math.max(0, remaining), TimeUnit.NANOSECONDS);
         } catch (TimeoutException slow) {
-            return before == null ? down("it has not ended yet") : before;
+            return previousResult == null ? down("it has not ended yet") : previousResult;
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }
     }
 
-    private long limitLeft() {
+    private long remainingNanos() {
         return check.limit().toNanos() - (ticker.nanos() - beganNanos);
     }
 
     /** Waits for the check until its time limit. */
     CheckResult await() throws InterruptedException {
-        var left = limitLeft();
+        var remaining = remainingNanos();
         try {
-            return result.get(Math.max(0, left), TimeUnit.NANOSECONDS);
+            return result.get(Math.max(0, remaining), TimeUnit.NANOSECONDS);
         } catch (TimeoutException hanging) {
             // Set before the interrupt: a check that returns because of it must not count as up.
             result.complete(down("it took longer than " + text(check.limit())));
@@ -101,7 +101,7 @@ final class CheckRun {
     private CheckResult run(Body body) {
         try {
             body.run();
-            return new CheckResult(check, "", since());
+            return new CheckResult(check, "", elapsed());
         } catch (Throwable failure) {
             var message = failure.getMessage();
             return down(
@@ -116,10 +116,10 @@ final class CheckRun {
     }
 
     private CheckResult down(String problem) {
-        return new CheckResult(check, problem, since());
+        return new CheckResult(check, problem, elapsed());
     }
 
-    private Duration since() {
+    private Duration elapsed() {
         return Duration.ofNanos(ticker.nanos() - beganNanos);
     }
 

@@ -32,7 +32,7 @@ final class Checks {
 
     /** Runs all checks; blocks until the slowest has ended or its time limit is over. */
     List<CheckResult> run() throws InterruptedException {
-        var runs = all.stream().map(CachedCheck::begun).toList();
+        var runs = all.stream().map(CachedCheck::currentOrStart).toList();
         var results = new ArrayList<CheckResult>();
         for (var run : runs) {
             results.add(run.await());
@@ -46,7 +46,11 @@ final class Checks {
      */
     List<CheckResult> critical() throws InterruptedException {
         var endNanos = ticker.nanos() + PROBE_WAIT.toNanos();
-        var runs = all.stream().filter(CachedCheck::isCritical).map(CachedCheck::begun).toList();
+        var runs =
+                all.stream()
+                        .filter(CachedCheck::isCritical)
+                        .map(CachedCheck::currentOrStart)
+                        .toList();
         var results = new ArrayList<CheckResult>();
         for (var run : runs) {
             results.add(run.await(endNanos));

@@ -67,7 +67,7 @@ final class Documents {
         var name = request.pathVariables().getOrDefault("service", "");
         for (var routes : services) {
             if (name.equals(fileName(routes))) {
-                return respond(placed(document(routes, ".openapi.json"), request));
+                return respond(withServer(document(routes, ".openapi.json"), request));
             }
         }
         throw new Fault(404, "service.unknown", "No service of that name is served here.");
@@ -107,16 +107,16 @@ final class Documents {
         for (var routes : documented()) {
             documents.add(new OpenApiMerge.Part(routes.service(), document(routes, suffix)));
         }
-        return placed(OpenApiMerge.of(documents), request);
+        return withServer(OpenApiMerge.of(documents), request);
     }
 
     /**
      * The paths of a document are relative to the server's address, which ends in the root path.
      */
-    private Map<String, Object> placed(Map<String, Object> document, Request request) {
-        var placed = new LinkedHashMap<>(document);
-        placed.put("servers", List.of(Map.of("url", server(request))));
-        return placed;
+    private Map<String, Object> withServer(Map<String, Object> document, Request request) {
+        var updated = new LinkedHashMap<>(document);
+        updated.put("servers", List.of(Map.of("url", server(request))));
+        return updated;
     }
 
     private String server(Request request) {

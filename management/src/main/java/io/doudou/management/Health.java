@@ -40,7 +40,7 @@ final class Health {
      */
     Response ready(Request request) throws InterruptedException {
         return application.ready()
-                ? found(checks.critical(), CheckResult::summary, Map.of())
+                ? report(checks.critical(), CheckResult::summary, Map.of())
                 : stopping();
     }
 
@@ -48,22 +48,24 @@ final class Health {
      * The detailed report: readiness, all checks with their reasons, failing background work, and
      * information about the process.
      */
-    Response whole(Request request) throws InterruptedException {
-        return application.ready() ? found(checks.run(), CheckResult::full, more()) : stopping();
+    Response detailed(Request request) throws InterruptedException {
+        return application.ready()
+                ? report(checks.run(), CheckResult::full, details())
+                : stopping();
     }
 
-    private Map<String, Object> more() {
-        var more = new LinkedHashMap<String, Object>();
+    private Map<String, Object> details() {
+        var details = new LinkedHashMap<String, Object>();
         var failing =
                 application.workers().stream()
                         .filter(each -> each.failingSince().isPresent())
                         .map(Health::failing)
                         .toList();
         if (!failing.isEmpty()) {
-            more.put("workers", failing);
+            details.put("workers", failing);
         }
-        more.put("info", info());
-        return more;
+        details.put("info", info());
+        return details;
     }
 
     /** A background task that fails, and is being retried. */
@@ -77,17 +79,17 @@ final class Health {
         return tree;
     }
 
-    private static Response found(
+    private static Response report(
             List<CheckResult> results,
-            Function<CheckResult, Map<String, Object>> form,
-            Map<String, Object> more) {
+            Function<CheckResult, Map<String, Object>> formatter,
+            Map<String, Object> details) {
         var isDown = results.stream().anyMatch(CheckResult::isFatal);
         var tree = new LinkedHashMap<String, Object>();
         tree.put("status", isDown ? DOWN : UP);
         if (!results.isEmpty()) {
-            tree.put("checks", results.stream().map(form).toList());
+            tree.put("checks", results.stream().map(formatter).toList());
         }
-        tree.putAll(more);
+        tree.putAll(details);
         return JsonTree.response(isDown ? 503 : 200, tree);
     }
 

@@ -22,7 +22,7 @@ record LogLevelPage(LogLevels levels) {
     private static final int NAME_LENGTH_MAX = 256;
 
     /** The most loggers with a level of their own, because each of them is kept in memory. */
-    private static final int CHOSEN_MAX = 1000;
+    private static final int OVERRIDES_MAX = 1000;
 
     /** The level of the root logger, and of loggers that have their own. */
     Response show(Request request) {
@@ -52,8 +52,8 @@ record LogLevelPage(LogLevels levels) {
                 "must have at most " + NAME_LENGTH_MAX + " characters");
         input.check(
                 "logger",
-                levels.chosen().size() < CHOSEN_MAX || levels.chosen().containsKey(name),
-                "cannot be added: at most " + CHOSEN_MAX + " loggers may have their own level");
+                levels.chosen().size() < OVERRIDES_MAX || levels.chosen().containsKey(name),
+                "cannot be added: at most " + OVERRIDES_MAX + " loggers may have their own level");
         input.throwIfInvalid();
         levels.choose(name, Objects.requireNonNull(level));
         return show(request);

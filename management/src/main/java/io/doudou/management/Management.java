@@ -122,7 +122,7 @@ public final class Management implements Surface {
         return Stream.of(
                         get("GetLive", "/health/live", health::live),
                         get("GetReady", "/health/ready", health::ready),
-                        guarded(at("/health", "GetHealth", health::whole), application),
+                        guarded(at("/health", "GetHealth", health::detailed), application),
                         at("/health/live", "GetHealthLive", health::live),
                         at("/health/ready", "GetHealthReady", health::ready))
                 .filter(route -> !isTaken(route, application))

@@ -119,12 +119,12 @@ final class OpenApiMerge {
     }
 
     private void addPath(String path, Map<String, Object> item, Part part) {
-        var together = JsonTree.members(paths.get(path));
-        item.forEach((verb, operation) -> together.put(verb, identified(operation, part)));
-        paths.put(path, together);
+        var merged = JsonTree.members(paths.get(path));
+        item.forEach((verb, operation) -> merged.put(verb, withUniqueId(operation, part)));
+        paths.put(path, merged);
     }
 
-    private Object identified(Object operation, Part part) {
+    private Object withUniqueId(Object operation, Part part) {
         var copy = JsonTree.members(operation);
         var id = copy.get("operationId");
         if (id == null) {

@@ -1,6 +1,6 @@
 package io.doudou.management;
 
-import static io.doudou.management.FigureText.head;
+import static io.doudou.management.MetricsText.head;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -60,8 +60,8 @@ final class Prometheus implements Handler {
         var out = new ByteArrayOutputStream();
         out.writeBytes(requestText().getBytes(UTF_8));
         out.writeBytes(registryText().getBytes(UTF_8));
-        out.writeBytes(FigureText.of(WorkerStatus.figures(workers.get())).getBytes(UTF_8));
-        out.writeBytes(FigureText.of(figures.get()).getBytes(UTF_8));
+        out.writeBytes(MetricsText.of(WorkerStatus.figures(workers.get())).getBytes(UTF_8));
+        out.writeBytes(MetricsText.of(figures.get()).getBytes(UTF_8));
         writer.write(out, jvm.scrape());
         return Response.of(200, writer.getContentType(), out.toByteArray());
     }
@@ -82,9 +82,9 @@ final class Prometheus implements Handler {
      */
     private String registryText() {
         try {
-            return FigureText.of(roster.figures());
-        } catch (ServiceException | IllegalStateException silent) {
-            LOG.log(Level.DEBUG, "cannot read the metrics of the registry", silent);
+            return MetricsText.of(roster.figures());
+        } catch (ServiceException | IllegalStateException failure) {
+            LOG.log(Level.DEBUG, "cannot read the metrics of the registry", failure);
             return "";
         }
     }
@@ -121,11 +121,11 @@ final class Prometheus implements Handler {
 
     /** A bucket bound as Go writes it: {@code 1} and not {@code 1.0}. */
     private static String bound(int bucket) {
-        return FigureText.number(RequestMetrics.BUCKET_SECONDS[bucket]).toString();
+        return MetricsText.number(RequestMetrics.BUCKET_SECONDS[bucket]).toString();
     }
 
     private static String labels(RequestMetrics.Timing timing) {
-        return "path=" + FigureText.quoted(timing.path()) + ",method=\"" + timing.method() + "\"";
+        return "path=" + MetricsText.quoted(timing.path()) + ",method=\"" + timing.method() + "\"";
     }
 
     private static void line(StringBuilder text, String name, String labels, long value) {

@@ -27,10 +27,10 @@ import java.util.function.Supplier;
 final class RegistryEvents extends InputStream {
 
     /** How often the registry view is read. */
-    static final Duration POLL = Duration.ofSeconds(1);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** How often to check whether the application stops. */
-    static final Duration PAUSE = Duration.ofMillis(200);
+    static final Duration STOP_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /** The interval of comments. Proxies close connections that are idle for 30 or 60 seconds. */
     static final Duration HEARTBEAT = Duration.ofSeconds(15);
@@ -48,7 +48,7 @@ final class RegistryEvents extends InputStream {
     private List<Sighting> statuses = List.of();
     private List<Figure> figures = List.of();
     private String problem = "";
-    private boolean begun;
+    private boolean hasSentFirst;
     private boolean closed;
     private long nextPollNanos;
     private long lastSentNanos;
@@ -56,7 +56,7 @@ final class RegistryEvents extends InputStream {
     private int position;
 
     /**
-     * @param view the registry view; read once per {@link #POLL}
+     * @param view the registry view; read once per {@link #POLL_INTERVAL}
      * @param isOpen false when the application stops
      * @param whenClosed called once, at the end
      */
@@ -109,10 +109,10 @@ final class RegistryEvents extends InputStream {
                     lastSentNanos = ticker.nanos();
                     return true;
                 }
-                ticker.sleep(PAUSE);
+                ticker.sleep(STOP_CHECK_INTERVAL);
             }
             return false;
-        } catch (InterruptedException gone) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(
                     "interrupted while waiting for changes of the registry");
@@ -123,37 +123,37 @@ final class RegistryEvents extends InputStream {
     private String next(long nowNanos) {
         var text = "";
         if (nowNanos - nextPollNanos >= 0) {
-            nextPollNanos = nowNanos + POLL.toNanos();
-            text = news();
+            nextPollNanos = nowNanos + POLL_INTERVAL.toNanos();
+            text = changeEvents();
         }
-        var isSilent = nowNanos - lastSentNanos >= HEARTBEAT.toNanos();
-        return text.isEmpty() && isSilent ? HEARTBEAT_TEXT : text;
+        var isIdle = nowNanos - lastSentNanos >= HEARTBEAT.toNanos();
+        return text.isEmpty() && isIdle ? HEARTBEAT_TEXT : text;
     }
 
-    private String news() {
+    private String changeEvents() {
         try {
-            var news = news(view.get());
+            var events = changeEvents(view.get());
             problem = "";
-            return news;
+            return events;
         } catch (ServiceException unreachable) {
-            var sentence = String.valueOf(unreachable.getMessage());
-            if (sentence.equals(problem)) {
+            var message = String.valueOf(unreachable.getMessage());
+            if (message.equals(problem)) {
                 return "";
             }
-            problem = sentence;
-            return event("problem", Map.of("detail", sentence));
+            problem = message;
+            return event("problem", Map.of("detail", message));
         }
     }
 
-    private String news(RegistrySnapshot now) {
-        var text = new StringBuilder(begun ? "" : RETRY);
-        if (!begun || !problem.isEmpty() || !now.statuses().equals(statuses)) {
+    private String changeEvents(RegistrySnapshot now) {
+        var text = new StringBuilder(hasSentFirst ? "" : RETRY);
+        if (!hasSentFirst || !problem.isEmpty() || !now.statuses().equals(statuses)) {
             text.append(event("nodes", now.nodes()));
         }
         if (!now.figures().equals(figures)) {
-            text.append(event("figures", now.numbers()));
+            text.append(event("figures", now.metrics()));
         }
-        begun = true;
+        hasSentFirst = true;
         statuses = now.statuses();
         figures = now.figures();
         return text.toString();

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Shows the registry view: as JSON for programs, and as events for the page and other watchers. A
- * successful read is cached for {@link RegistryEvents#POLL}, however many clients watch, and
- * nothing is read while none does. Thread-safe; the lock guards the last snapshot.
+ * successful read is cached for {@link RegistryEvents#POLL_INTERVAL}, however many clients watch,
+ * and nothing is read while none does. Thread-safe; the lock guards the last snapshot.
  */
 final class RegistryPage {
 
@@ -24,7 +24,7 @@ final class RegistryPage {
     private final Roster roster;
     private final BooleanSupplier isOpen;
     private final Ticker ticker;
-    private final Semaphore places = new Semaphore(WATCHERS_MAX);
+    private final Semaphore watcherPermits = new Semaphore(WATCHERS_MAX);
     private @Nullable RegistrySnapshot last;
     private long lastNanos;
 
@@ -44,14 +44,14 @@ final class RegistryPage {
 
     /** The changes of the page as server-sent events. */
     Response events(Request request) {
-        if (!places.tryAcquire()) {
+        if (!watcherPermits.tryAcquire()) {
             throw new Fault(
                     503,
                     "registry.watchers",
                     "The limit of %d watchers is reached; poll registry.json instead."
                             .formatted(WATCHERS_MAX));
         }
-        var events = new RegistryEvents(this::snapshot, ticker, isOpen, places::release);
+        var events = new RegistryEvents(this::snapshot, ticker, isOpen, watcherPermits::release);
         return Response.stream("text/event-stream", events)
                 .with("Cache-Control", "no-store")
                 // Proxies that buffer responses pass this one on at once.
@@ -62,7 +62,7 @@ final class RegistryPage {
     synchronized RegistrySnapshot snapshot() {
         var nowNanos = ticker.nanos();
         var known = last;
-        if (known == null || nowNanos - lastNanos >= RegistryEvents.POLL.toNanos()) {
+        if (known == null || nowNanos - lastNanos >= RegistryEvents.POLL_INTERVAL.toNanos()) {
             known = RegistrySnapshot.of(roster, ticker.now());
             last = known;
             lastNanos = nowNanos;

@@ -51,7 +51,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
     /** The whole document, for programs. */
     Map<String, Object> tree() {
         var tree = nodes();
-        tree.putAll(numbers());
+        tree.putAll(metrics());
         return tree;
     }
 
@@ -65,7 +65,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
     }
 
     /** The metrics. */
-    Map<String, Object> numbers() {
+    Map<String, Object> metrics() {
         return Map.of("figures", figures.stream().map(RegistrySnapshot::figure).toList());
     }
 
@@ -79,7 +79,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
         if (PORT.matcher(pagesPort).matches()) {
             tree.put("pages", pages(sighting.address(), pagesPort));
         }
-        tree.put("status", word(sighting.status()));
+        tree.put("status", statusName(sighting.status()));
         uptime(details.get(Sighting.REGISTERED))
                 .ifPresent(uptime -> tree.put("uptimeSeconds", uptime.toSeconds()));
         for (var name :
@@ -101,7 +101,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
     }
 
     /** The status in the words of go-doudou's page, which says {@code up}. */
-    private static String word(Sighting.Status status) {
+    private static String statusName(Sighting.Status status) {
         return status == Sighting.Status.ALIVE ? "up" : status.name().toLowerCase(Locale.ROOT);
     }
 
@@ -124,7 +124,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
         tree.put("help", figure.help());
         tree.put("type", figure.kind().name().toLowerCase(Locale.ROOT));
         tree.put("labels", new TreeMap<>(figure.labels()));
-        tree.put("value", FigureText.number(figure.value()));
+        tree.put("value", MetricsText.number(figure.value()));
         return tree;
     }
 }

@@ -34,7 +34,7 @@ final class RequestMetrics {
     private static final long[] BUCKET_NANOS = bucketNanos();
 
     private final Ticker ticker;
-    private final Map<String, OfRoute> routes = new ConcurrentHashMap<>();
+    private final Map<String, RouteMetrics> routes = new ConcurrentHashMap<>();
     private final LongAdder[] statuses = adders(STATUS_MAX + 1);
 
     RequestMetrics(Ticker ticker) {
@@ -44,13 +44,13 @@ final class RequestMetrics {
     /** The filter that measures one route. */
     Filter of(String method, String path) {
         // The same route on two ports is counted together.
-        return routes.computeIfAbsent(method + " " + path, first -> new OfRoute(method, path));
+        return routes.computeIfAbsent(method + " " + path, first -> new RouteMetrics(method, path));
     }
 
     /** The routes with at least one request, sorted by path and method. */
     List<Timing> timings() {
         return routes.values().stream()
-                .map(OfRoute::timing)
+                .map(RouteMetrics::timing)
                 .filter(timing -> timing.count() > 0)
                 .sorted(Comparator.comparing(Timing::path).thenComparing(Timing::method))
                 .toList();
@@ -90,14 +90,14 @@ final class RequestMetrics {
         return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
     }
 
-    private final class OfRoute implements Filter {
+    private final class RouteMetrics implements Filter {
 
         private final String method;
         private final String path;
         private final LongAdder[] buckets = adders(BUCKET_NANOS.length + 1);
         private final LongAdder nanos = new LongAdder();
 
-        OfRoute(String method, String path) {
+        RouteMetrics(String method, String path) {
             this.method = method;
             this.path = path;
         }

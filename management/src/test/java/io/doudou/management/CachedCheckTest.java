@@ -23,7 +23,7 @@ class CachedCheckTest {
                 };
         var check = new CachedCheck(Check.ping("db", () -> {}), body, Ticker.system());
 
-        var result = check.begun().await();
+        var result = check.currentOrStart().await();
 
         assertThat(result.isUp()).isFalse();
         assertThat(result.problem()).isEqualTo("java.lang.IllegalStateException");
@@ -34,7 +34,7 @@ class CachedCheckTest {
         var runs = new AtomicInteger();
         var released = new CountDownLatch(1);
         var check = Check.ping("db", () -> {});
-        var standing =
+        var cached =
                 new CachedCheck(
                         check,
                         () -> {
@@ -43,8 +43,8 @@ class CachedCheckTest {
                         },
                         Ticker.system());
 
-        var first = standing.begun();
-        var second = standing.begun();
+        var first = cached.currentOrStart();
+        var second = cached.currentOrStart();
         released.countDown();
 
         assertThat(second).isSameAs(first);
@@ -62,7 +62,7 @@ class CachedCheckTest {
                         Ticker.system());
 
         for (int i = 1; i <= 200; i++) {
-            check.begun().await();
+            check.currentOrStart().await();
             assertThat(runs).hasValue(i);
         }
     }

@@ -36,12 +36,12 @@ class HealthTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Test
-    void aProgramThatHasChecksIsAskedWithoutAnySetting() throws Exception {
+    void checksEnableTheHealthEndpointsWithoutSettings() throws Exception {
         try (var application = application().check(Check.ping("disk", () -> {})).start()) {
-            var answer = get(application, "/health");
+            var response = get(application, "/health");
 
-            assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.body())
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.body())
                     .startsWith(
                             "{\"status\":\"up\",\"checks\":[{\"name\":\"disk\",\"status\":\"up\","
                                     + "\"critical\":true,\"duration\":")
@@ -63,9 +63,9 @@ class HealthTest {
         var works = new AtomicBoolean();
         var check = Check.ping("db", () -> failUnless(works.get()));
         try (var application = application().check(check).start()) {
-            var whole = get(application, "/health");
-            assertThat(whole.statusCode()).isEqualTo(503);
-            assertThat(whole.body()).startsWith("{\"status\":\"down\"").contains("no table");
+            var detailed = get(application, "/health");
+            assertThat(detailed.statusCode()).isEqualTo(503);
+            assertThat(detailed.body()).startsWith("{\"status\":\"down\"").contains("no table");
 
             var ready = get(application, "/health/ready");
             assertThat(ready.statusCode()).isEqualTo(503);
@@ -78,13 +78,13 @@ class HealthTest {
     }
 
     @Test
-    void anOptionalCheckThatFailsIsToldAndNothingMore() throws Exception {
+    void aFailingOptionalCheckIsReportedButStaysUp() throws Exception {
         var check = Check.ping("rates", () -> failUnless(false)).optional();
         try (var application = application().check(check).start()) {
-            var answer = get(application, "/health");
+            var response = get(application, "/health");
 
-            assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.body())
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.body())
                     .startsWith("{\"status\":\"up\"")
                     .contains("\"name\":\"rates\",\"status\":\"down\",\"critical\":false");
         }
@@ -92,14 +92,14 @@ class HealthTest {
 
     @Test
     void aCheckThatHangsEndsAtItsLimitAndIsNotBegunAgainWhileItHangs() throws Exception {
-        var begun = new AtomicInteger();
+        var starts = new AtomicInteger();
         var released = new CountDownLatch(1);
         var check =
                 Check.ping(
                                 "db",
                                 () -> {
-                                    begun.incrementAndGet();
-                                    awaitStubbornly(released);
+                                    starts.incrementAndGet();
+                                    awaitUninterruptibly(released);
                                 })
                         .within(SHORT);
         try (var application = application().check(check).start()) {
@@ -107,7 +107,7 @@ class HealthTest {
             for (int i = 0; i < 5; i++) {
                 assertThat(get(application, "/health").statusCode()).isEqualTo(503);
             }
-            assertThat(begun).hasValue(1);
+            assertThat(starts).hasValue(1);
         } finally {
             released.countDown();
         }
@@ -117,7 +117,7 @@ class HealthTest {
     void readinessDoesNotWaitForOptionalChecks() throws Exception {
         var released = new CountDownLatch(1);
         var check =
-                Check.ping("rates", () -> awaitStubbornly(released))
+                Check.ping("rates", () -> awaitUninterruptibly(released))
                         .optional()
                         .within(Duration.ofMinutes(1));
         try (var application = application().check(check).start()) {
@@ -128,7 +128,7 @@ class HealthTest {
     }
 
     @Test
-    void aSlowCriticalCheckCountsAsItDidTheLastTimeUntilItHasEnded() throws Exception {
+    void aSlowCriticalCheckKeepsItsPreviousResult() throws Exception {
         var hangs = new AtomicBoolean();
         var released = new CountDownLatch(1);
         var check =
@@ -136,7 +136,7 @@ class HealthTest {
                                 "db",
                                 () -> {
                                     if (hangs.get()) {
-                                        awaitStubbornly(released);
+                                        awaitUninterruptibly(released);
                                         failUnless(false);
                                     }
                                 })
@@ -175,10 +175,10 @@ class HealthTest {
 
     @Test
     void checksRunSideBySideAndNeverOnTheThreadsOfRequests() throws Exception {
-        var meeting = new CyclicBarrier(3);
+        var barrier = new CyclicBarrier(3);
         var application = application();
         for (var name : List.of("one", "two", "three")) {
-            application.check(Check.ping(name, () -> meet(meeting)));
+            application.check(Check.ping(name, () -> awaitOthers(barrier)));
         }
         try (var started = application.start()) {
             assertThat(get(started, "/health").statusCode()).isEqualTo(200);
@@ -202,15 +202,15 @@ class HealthTest {
         var application =
                 application().check(Check.registry()).check(Check.registration()).serve(ping());
         try (var started = application.start()) {
-            var answer = get(started, "/health");
+            var response = get(started, "/health");
 
-            assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.body()).contains("\"registry\"").contains("\"registration\"");
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.body()).contains("\"registry\"").contains("\"registration\"");
         }
     }
 
     @Test
-    void reasonsAskForThePasswordAndProbesDoNot() throws Exception {
+    void detailsRequireThePasswordAndProbesDoNot() throws Exception {
         var settings =
                 Settings.none()
                         .with(ManagementOptions.USER, "ada")
@@ -224,7 +224,7 @@ class HealthTest {
     }
 
     @Test
-    void aServiceThatHasTheseNamesItselfKeepsThem() throws Exception {
+    void aServicesOwnHealthRouteTakesPrecedence() throws Exception {
         var own = Route.of("Health", "GET", "/health", request -> Shop.json("{\"own\":true}"));
         var application =
                 Application.onFreePort(Shop.managed())
@@ -271,13 +271,13 @@ class HealthTest {
         }
     }
 
-    private static void meet(CyclicBarrier meeting)
+    private static void awaitOthers(CyclicBarrier barrier)
             throws InterruptedException, BrokenBarrierException {
         assertThat(Thread.currentThread().isVirtual()).isFalse();
-        meeting.await();
+        barrier.await();
     }
 
-    private static void awaitStubbornly(CountDownLatch released) {
+    private static void awaitUninterruptibly(CountDownLatch released) {
         while (true) {
             try {
                 released.await();

@@ -41,7 +41,7 @@ class ManagementTest {
                     "/log-level");
 
     @Test
-    void whenItIsOffNothingOfItIsThere() throws Exception {
+    void allEndpointsAre404WhenDisabled() throws Exception {
         try (var shop = new Shop(Settings.none())) {
             for (var path : GUARDED) {
                 assertThat(shop.get("/go-doudou" + path).statusCode()).as(path).isEqualTo(404);
@@ -85,7 +85,7 @@ class ManagementTest {
     }
 
     @Test
-    void aPasswordAloneIsEnoughToAskForIt() throws Exception {
+    void aPasswordWithoutAUserEnablesAuthentication() throws Exception {
         try (var shop = new Shop(Shop.managed().with(ManagementOptions.PASS, "x"))) {
             assertThat(shop.get("/go-doudou/config").statusCode()).isEqualTo(401);
             assertThat(config(shop, basic(":x"))).isEqualTo(200);
@@ -192,7 +192,7 @@ class ManagementTest {
     }
 
     @Test
-    void theThreeMetricsTellWhatWasAsked() throws Exception {
+    void requestMetricsHaveCountsStatusesAndTimes() throws Exception {
         try (var shop = new Shop(Shop.managed().with(HttpOptions.ROUTE_ROOT_PATH, "/api"))) {
             for (int i = 0; i < 3; i++) {
                 shop.get("/api/user?id=7");
@@ -201,10 +201,10 @@ class ManagementTest {
             shop.delete("/api/users/1");
             shop.delete("/api/users/2");
             shop.get("/api/nowhere");
-            var answer = shop.get("/api/go-doudou/prometheus");
-            assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
+            var response = shop.get("/api/go-doudou/prometheus");
+            assertThat(response.headers().firstValue("Content-Type").orElseThrow())
                     .startsWith("text/plain; version=0.0.4");
-            assertThat(answer.body().lines())
+            assertThat(response.body().lines())
                     .contains(
                             "# TYPE http_requests_total counter",
                             "http_requests_total{path=\"/api/user\",method=\"GET\"} 4",
@@ -218,12 +218,12 @@ class ManagementTest {
                                     + "le=\"+Inf\"} 4",
                             "http_response_time_seconds_count{path=\"/api/user\",method=\"GET\"}"
                                     + " 4");
-            assertThat(answer.body()).contains("jvm_memory_used_bytes").contains("jvm_threads");
+            assertThat(response.body()).contains("jvm_memory_used_bytes").contains("jvm_threads");
             for (var bound :
                     List.of(
                             "0.005", "0.01", "0.025", "0.05", "0.1", "0.25", "0.5", "1", "2.5", "5",
                             "10")) {
-                assertThat(answer.body()).contains("method=\"GET\",le=\"" + bound + "\"} ");
+                assertThat(response.body()).contains("method=\"GET\",le=\"" + bound + "\"} ");
             }
             assertThat(shop.get("/api/go-doudou/prometheus").body())
                     .contains(

@@ -38,12 +38,12 @@ class OpenApiMergeTest {
         var references = Pattern.compile("\"#/([^\"]+)\"").matcher(text);
         var found = new HashSet<String>();
         while (references.find()) {
-            Object place = merged;
+            Object target = merged;
             for (var step : references.group(1).split("/")) {
-                assertThat(place).isInstanceOf(Map.class);
-                place = ((Map<?, ?>) place).get(step);
+                assertThat(target).isInstanceOf(Map.class);
+                target = ((Map<?, ?>) target).get(step);
             }
-            assertThat(place).as(references.group()).isNotNull();
+            assertThat(target).as(references.group()).isNotNull();
             found.add(references.group(1));
         }
         assertThat(found).hasSizeGreaterThan(3);

@@ -88,7 +88,7 @@ class OwnPortTest {
         "https://[fd00::5]:6060,   6061, https://[fd00::5]:6061",
         "http://users.internal,    6061, http://users.internal:6061"
     })
-    void linksLeadToThePortThatEachNodeTells(String address, String port, String pages) {
+    void linksUseEachNodesAdvertisedPort(String address, String port, String pages) {
         var registry = Registry.inMemory();
         var users = new Node("users-1", address, Map.of("pages", port));
         registry.register(Service.of("users", List.of(users)));
@@ -100,7 +100,7 @@ class OwnPortTest {
     }
 
     @Test
-    void aNodeTellsOthersWhereItsPagesAre() throws Exception {
+    void aNodeAdvertisesItsManagementAddress() throws Exception {
         assertThat(page("/go-doudou/registry.json").body())
                 .contains("\"pages\":\"" + address + "\"");
     }

@@ -72,8 +72,8 @@ class PagesTest {
     }
 
     @Test
-    void operationsAreTriedBehindAProxyThatCutsOffThePathAndSaysNothing() throws Exception {
-        try (var proxy = new CuttingProxy("/shop", shop.address())) {
+    void operationsWorkBehindAProxyWithoutAPrefixHeader() throws Exception {
+        try (var proxy = new PrefixStrippingProxy("/shop", shop.address())) {
             openGetUser(proxy.address() + "/api/go-doudou/");
             browser.click("#operations-UserService-getUser .execute");
             browser.await("document.body.innerText.includes('Ada Lovelace')");
@@ -103,7 +103,7 @@ class PagesTest {
     }
 
     @Test
-    void tabsNameTheServiceAndNoPageAsksForWhatIsNotThere() throws Exception {
+    void titlesNameTheServiceAndAllResourcesLoad() throws Exception {
         for (var page : List.of("", "doc", "registry", "config")) {
             browser.open(base + page);
             browser.await("document.title.startsWith('usersvc, ordersvc · ')");
@@ -167,7 +167,7 @@ class PagesTest {
     }
 
     @Test
-    void aTypeThatHoldsItselfIsShownWithoutEnd() throws Exception {
+    void aRecursiveTypeHasAnExample() throws Exception {
         browser.open(base + "doc");
         browser.click("#operations-UserService-putUser .opblock-summary-control");
         browser.await("!!document.querySelector('.opblock-section-request-body textarea')");
@@ -177,7 +177,7 @@ class PagesTest {
     }
 
     @Test
-    void theExampleOfAChoiceSaysWhichOneItIs() throws Exception {
+    void theExampleOfAOneOfHasItsDiscriminator() throws Exception {
         browser.open(base + "doc");
         browser.click("#operations-OrderService-postUser .opblock-summary-control");
         browser.await("!!document.querySelector('.opblock-section-request-body textarea')");

@@ -28,22 +28,22 @@ class RegistryBrowserTest {
 
     private static final Path PICTURES = Path.of("target/pages");
 
-    private final StagedRoster roster = new StagedRoster();
-    @AutoClose private StagedPages pages;
+    private final FakeRoster roster = new FakeRoster();
+    @AutoClose private ManagementFixture pages;
     @AutoClose private Browser browser;
 
     @BeforeAll
     void open(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
-        pages = new StagedPages(roster, Ticker.system());
+        pages = new ManagementFixture(roster, Ticker.system());
     }
 
     @Test
     void aNodeThatDiesChangesItsRowWithoutAReload() throws Exception {
         for (int i = 1; i <= 3; i++) {
-            roster.sees(StagedRoster.node("usersvc", "users-" + i, Status.ALIVE));
+            roster.put(FakeRoster.node("usersvc", "users-" + i, Status.ALIVE));
         }
-        roster.counts(
+        roster.setMetrics(
                 Figure.gauge("doudou_gossip_health_score", "How much this node doubts itself.", 0),
                 Figure.counter("doudou_gossip_suspicions_total", "Suspicions.", 12),
                 Figure.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1234567)
@@ -57,18 +57,18 @@ class RegistryBrowserTest {
                 .contains("3 nodes · 3 up", "java 25.0.3", "{\"zone\":\"b\"}", "ada")
                 .contains("Own health score");
 
-        roster.sees(StagedRoster.node("usersvc", "users-2", Status.SUSPECT));
+        roster.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
         awaitRow("users-2", "suspect");
         awaitRow("users-1", "up");
-        roster.counts(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
+        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
         browser.await("!!document.querySelector('#health .unwell')");
         browser.screenshot(PICTURES.resolve("registry.png"));
         browser.preferDark(true);
         browser.screenshot(PICTURES.resolve("registry-dark.png"));
         browser.preferDark(false);
 
-        roster.sees(StagedRoster.node("usersvc", "users-2", Status.DEAD));
-        roster.sees(StagedRoster.node("usersvc", "users-3", Status.LEFT));
+        roster.put(FakeRoster.node("usersvc", "users-2", Status.DEAD));
+        roster.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
         awaitRow("users-2", "dead");
         awaitRow("users-3", "left");
         browser.resize(390, 844);
@@ -78,14 +78,14 @@ class RegistryBrowserTest {
                 .isEqualTo("true");
         browser.resize(1280, 1400);
 
-        roster.forgets("users-2");
+        roster.remove("users-2");
         browser.await("document.querySelectorAll('#nodes tr').length === 2");
         assertThat(browser.eval("window.neverReloaded")).isEqualTo("true");
     }
 
     @Test
     void aRowOpensTheDocumentationOfItsNode() throws Exception {
-        roster.sees(StagedRoster.node("linksvc", "link-1", Status.ALIVE));
+        roster.put(FakeRoster.node("linksvc", "link-1", Status.ALIVE));
         browser.open(pages.address() + "registry");
         awaitRow("link-1", "up");
         assertThat(browser.eval("[...document.links].map(link => link.href).join(' ')"))
@@ -99,13 +99,13 @@ class RegistryBrowserTest {
                         + ".dispatchEvent(new MouseEvent('click', {bubbles: true}))");
         assertThat(browser.eval("window.opened.join()"))
                 .isEqualTo("http://10.0.0.5:6060/api/go-doudou/doc _blank noopener noreferrer");
-        roster.forgets("link-1");
+        roster.remove("link-1");
     }
 
     @Test
     void textFromOtherNodesIsEscaped() throws Exception {
         var evil = "<script>window.evil=1</script><img src=x onerror=\"window.evil=1\">";
-        roster.sees(
+        roster.put(
                 new Sighting(
                         evil,
                         evil,
@@ -115,7 +115,8 @@ class RegistryBrowserTest {
                                 Sighting.REGISTERED, evil,
                                 Sighting.RUNTIME, evil,
                                 Sighting.NOTE, "</td></tr></table>" + evil)));
-        roster.counts(Figure.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
+        roster.setMetrics(
+                Figure.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
         browser.open(pages.address() + "registry");
         browser.await("document.body.innerText.includes('window.evil')");
         assertThat(browser.eval("document.querySelectorAll('main script, main img').length"))
@@ -123,19 +124,19 @@ class RegistryBrowserTest {
         assertThat(browser.eval("[...document.links].filter(l => /^java/.test(l.href)).length"))
                 .isEqualTo("0");
         assertThat(browser.eval("window.evil")).isEqualTo("undefined");
-        roster.forgets(evil);
+        roster.remove(evil);
     }
 
     @Test
-    void thePageSaysThatItShowsThePastWhenItsNodeIsGone() throws Exception {
-        var own = new StagedRoster();
-        own.sees(StagedRoster.node("usersvc", "users-1", Status.ALIVE));
-        try (var gone = new StagedPages(own, Ticker.system())) {
+    void thePageIsMarkedStaleWhenItsNodeIsGone() throws Exception {
+        var own = new FakeRoster();
+        own.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        try (var gone = new ManagementFixture(own, Ticker.system())) {
             browser.open(gone.address() + "registry");
             awaitRow("users-1", "up");
             browser.await("document.getElementById('live').textContent === 'live'");
             assertThat(browser.text()).contains("No cluster is joined");
-            own.fails("no connection to 10.0.0.9");
+            own.failWith("no connection to 10.0.0.9");
             browser.await("document.body.innerText.includes('no connection to 10.0.0.9')");
         }
         browser.await("document.getElementById('live').textContent.includes('last known state')");

@@ -26,8 +26,8 @@ class RegistryEventsTest {
 
     private static final Duration ALWAYS = Duration.ofDays(1);
 
-    private final LeapingTicker ticker = new LeapingTicker();
-    private final StagedRoster roster = new StagedRoster();
+    private final SkippingTicker ticker = new SkippingTicker();
+    private final FakeRoster roster = new FakeRoster();
     private final AtomicInteger closed = new AtomicInteger();
     private Duration openUntil = ALWAYS;
     private final InputStream events =
@@ -45,9 +45,9 @@ class RegistryEventsTest {
     }
 
     @Test
-    void theFirstEventSaysEverything() throws Exception {
-        roster.sees(StagedRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.counts(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+    void theFirstEventsHaveTheFullState() throws Exception {
+        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
         assertThat(next())
                 .startsWith("retry: 1000\nevent: nodes\ndata: {\"at\":\"2026-01-01T00:00:00Z\",")
                 .contains("\"status\":\"up\"", "\"uptimeSeconds\":121")
@@ -62,19 +62,19 @@ class RegistryEventsTest {
 
     @Test
     void onlyWhatChangedIsSentAgain() throws Exception {
-        roster.sees(StagedRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.counts(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
         next();
-        roster.counts(Figure.gauge("doudou_gossip_health_score", "Help.", 1));
+        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 1));
         assertThat(next()).startsWith("event: figures").doesNotContain("event: nodes");
-        roster.sees(StagedRoster.node("usersvc", "users-1", Status.SUSPECT));
+        roster.put(FakeRoster.node("usersvc", "users-1", Status.SUSPECT));
         assertThat(next())
                 .startsWith("event: nodes")
                 .contains("\"status\":\"suspect\"")
                 .doesNotContain("event: figures");
-        roster.forgets("users-1");
+        roster.remove("users-1");
         assertThat(next()).contains("\"nodes\":[]");
-        assertThat(ticker.passed).isEqualTo(RegistryEvents.POLL.multipliedBy(3));
+        assertThat(ticker.passed).isEqualTo(RegistryEvents.POLL_INTERVAL.multipliedBy(3));
     }
 
     @Test
@@ -86,18 +86,18 @@ class RegistryEventsTest {
     }
 
     @Test
-    void aRegistryThatDoesNotAnswerIsSaidOnceAndSoIsItsReturn() throws Exception {
-        roster.fails("no connection to 10.0.0.9");
+    void aRegistryOutageAndItsRecoveryAreSentOnce() throws Exception {
+        roster.failWith("no connection to 10.0.0.9");
         assertThat(next()).contains("event: problem").contains("no connection to 10.0.0.9");
         assertThat(next()).isEqualTo(":\n\n");
-        roster.fails("");
+        roster.failWith("");
         assertThat(next()).contains("event: nodes");
     }
 
     @Test
     void aLineBreakFromAnotherMachineEndsNoEvent() throws Exception {
         var name = "x\n\nevent: nodes\ndata: {}\r\n\n";
-        roster.sees(new Sighting(name, "n", "", Status.ALIVE, Map.of()));
+        roster.put(new Sighting(name, "n", "", Status.ALIVE, Map.of()));
         assertThat(next().lines().filter(line -> line.startsWith("event:")))
                 .containsExactly("event: nodes");
     }
@@ -107,7 +107,8 @@ class RegistryEventsTest {
         next();
         openUntil = Duration.ofMillis(1234);
         assertThat(events.read()).isEqualTo(-1);
-        assertThat(ticker.passed).isBetween(openUntil, openUntil.plus(RegistryEvents.PAUSE));
+        assertThat(ticker.passed)
+                .isBetween(openUntil, openUntil.plus(RegistryEvents.STOP_CHECK_INTERVAL));
         assertThat(events.read()).isEqualTo(-1);
     }
 
@@ -126,7 +127,7 @@ class RegistryEventsTest {
     }
 
     /** A clock on which sleeping takes no time: it jumps to the end of the sleep. */
-    private static final class LeapingTicker implements Ticker {
+    private static final class SkippingTicker implements Ticker {
         private Duration passed = Duration.ZERO;
 
         @Override

@@ -32,7 +32,7 @@ class RegistryPageTest {
     private static final Path GOLDEN =
             Path.of("src/test/resources/io/doudou/management/registry.json");
 
-    private final StagedRoster roster = new StagedRoster();
+    private final FakeRoster roster = new FakeRoster();
 
     @Test
     void aMetricThatJsonCannotExpressIsNull() {
@@ -46,25 +46,25 @@ class RegistryPageTest {
 
     @Test
     void programsReadAllThatThePageShows() throws Exception {
-        roster.sees(StagedRoster.node("usersvc", "users-2", Status.SUSPECT));
-        roster.sees(StagedRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.sees(StagedRoster.node("usersvc", "users-3", Status.LEFT));
-        roster.sees(new Sighting("", "<script>alert(1)</script>", "", Status.DEAD, Map.of()));
-        roster.sees(
+        roster.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
+        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        roster.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
+        roster.put(new Sighting("", "<script>alert(1)</script>", "", Status.DEAD, Map.of()));
+        roster.put(
                 new Sighting(
                         "gosvc",
                         "wrong-clock",
                         "javascript:alert(1)",
                         Status.ALIVE,
                         Map.of(Sighting.REGISTERED, "yesterday")));
-        roster.counts(
+        roster.setMetrics(
                 Figure.gauge("doudou_gossip_members", "Members.", 2).labelled("state", "alive", 2),
                 Figure.counter("doudou_gossip_probe_seconds_total", "Round trips.", 0.25));
-        try (var pages = new StagedPages(roster, new ManualTicker())) {
-            var answer = pages.get("registry.json");
-            assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
-            assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
-            var lines = answer.body().replace("{\"service\"", "\n{\"service\"") + "\n";
+        try (var pages = new ManagementFixture(roster, new ManualTicker())) {
+            var response = pages.get("registry.json");
+            assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
+            assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
+            var lines = response.body().replace("{\"service\"", "\n{\"service\"") + "\n";
             if ("1".equals(System.getenv("UPDATE_GOLDEN"))) {
                 Files.writeString(GOLDEN, lines);
             }
@@ -73,30 +73,30 @@ class RegistryPageTest {
     }
 
     @Test
-    void theRegistryIsAskedOnceASecondHoweverManyAsk() throws Exception {
+    void theRegistryIsReadAtMostOnceASecond() throws Exception {
         var ticker = new ManualTicker();
-        try (var pages = new StagedPages(roster, ticker)) {
+        try (var pages = new ManagementFixture(roster, ticker)) {
             for (int i = 0; i < 5; i++) {
                 pages.get("registry.json");
             }
-            assertThat(roster.asked).hasValue(1);
-            ticker.advance(RegistryEvents.POLL);
+            assertThat(roster.reads).hasValue(1);
+            ticker.advance(RegistryEvents.POLL_INTERVAL);
             pages.get("registry.json");
-            assertThat(roster.asked).hasValue(2);
+            assertThat(roster.reads).hasValue(2);
         }
     }
 
     @Test
     void registryMetricsAreAmongTheMetrics() throws Exception {
-        roster.counts(Figure.gauge("doudou_gossip_health_score", "How well it is.", 3));
-        try (var pages = new StagedPages(roster, Ticker.system())) {
+        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "How well it is.", 3));
+        try (var pages = new ManagementFixture(roster, Ticker.system())) {
             var text = pages.get("prometheus").body();
             assertThat(text.lines())
                     .contains(
                             "# HELP doudou_gossip_health_score How well it is.",
                             "# TYPE doudou_gossip_health_score gauge",
                             "doudou_gossip_health_score 3");
-            roster.fails("no connection");
+            roster.failWith("no connection");
             var without = pages.get("prometheus");
             assertThat(without.statusCode()).isEqualTo(200);
             assertThat(without.body()).contains("jvm_").doesNotContain("doudou_gossip_");
@@ -106,7 +106,7 @@ class RegistryPageTest {
     @Test
     void theNumberOfWatchersIsLimited() throws Exception {
         var watchers = new ArrayList<InputStream>();
-        try (var pages = new StagedPages(roster, Ticker.system());
+        try (var pages = new ManagementFixture(roster, Ticker.system());
                 var client = HttpClient.newHttpClient()) {
             for (int i = 0; i < RegistryPage.WATCHERS_MAX; i++) {
                 watchers.add(watch(client, pages.address()));
@@ -151,9 +151,9 @@ class RegistryPageTest {
                 var client = HttpClient.newHttpClient()) {
             var address = URI.create(shop.address() + "/go-doudou/registry/events");
             var request = HttpRequest.newBuilder(address).header("Accept-Encoding", "gzip");
-            var answer = client.send(request.build(), BodyHandlers.ofInputStream());
-            assertThat(answer.headers().firstValue("Content-Encoding")).isEmpty();
-            try (var events = answer.body()) {
+            var response = client.send(request.build(), BodyHandlers.ofInputStream());
+            assertThat(response.headers().firstValue("Content-Encoding")).isEmpty();
+            try (var events = response.body()) {
                 assertThat(firstLine(events)).isEqualTo("retry: 1000");
             }
         }
@@ -162,11 +162,11 @@ class RegistryPageTest {
     /** Returns when the first bytes have arrived. */
     private static InputStream watch(HttpClient client, String base) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(base + "registry/events")).build();
-        var answer = client.send(request, BodyHandlers.ofInputStream());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("Content-Type")).contains("text/event-stream");
-        assertThat(firstLine(answer.body())).isEqualTo("retry: 1000");
-        return answer.body();
+        var response = client.send(request, BodyHandlers.ofInputStream());
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("Content-Type")).contains("text/event-stream");
+        assertThat(firstLine(response.body())).isEqualTo("retry: 1000");
+        return response.body();
     }
 
     private static String firstLine(InputStream in) throws Exception {

@@ -23,7 +23,7 @@ class RequestMetricsTest {
     void aRequestCountsInEachBucketThatIsNotTooShortForIt() throws Exception {
         var filter = metrics.of("GET", "/user");
         for (var millis : List.of(0, 5, 6, 1000, 10_000, 10_001)) {
-            ask(filter, 200, Duration.ofMillis(millis));
+            sendRequest(filter, 200, Duration.ofMillis(millis));
         }
         var timing = metrics.timings().getFirst();
         assertThat(timing.buckets())
@@ -34,9 +34,9 @@ class RequestMetricsTest {
 
     @Test
     void routesAreToldApartByPathAndMethodAndSorted() throws Exception {
-        ask(metrics.of("POST", "/b"), 200, Duration.ZERO);
-        ask(metrics.of("GET", "/b"), 404, Duration.ZERO);
-        ask(metrics.of("GET", "/a"), 404, Duration.ZERO);
+        sendRequest(metrics.of("POST", "/b"), 200, Duration.ZERO);
+        sendRequest(metrics.of("GET", "/b"), 404, Duration.ZERO);
+        sendRequest(metrics.of("GET", "/a"), 404, Duration.ZERO);
         metrics.of("GET", "/never");
         assertThat(metrics.timings())
                 .extracting(timing -> timing.method() + " " + timing.path())
@@ -44,15 +44,15 @@ class RequestMetricsTest {
         assertThat(metrics.statuses()).isEqualTo(Map.of(200, 1L, 404, 2L));
     }
 
-    private void ask(Filter filter, int status, Duration took) throws Exception {
-        var answer = Response.of(status, "text/plain", new byte[0]);
+    private void sendRequest(Filter filter, int status, Duration took) throws Exception {
+        var expected = Response.of(status, "text/plain", new byte[0]);
         var request =
                 new Request(
                         "GET",
                         "/",
                         "",
                         Map.of(),
-                        answer.headers(),
+                        expected.headers(),
                         new Body.None(),
                         "memory",
                         "http");
@@ -61,8 +61,8 @@ class RequestMetricsTest {
                         request,
                         same -> {
                             ticker.advance(took);
-                            return answer;
+                            return expected;
                         });
-        assertThat(response).isSameAs(answer);
+        assertThat(response).isSameAs(expected);
     }
 }

@@ -16,9 +16,9 @@ class WorkersTest {
 
     @Test
     void aFailingWorkerIsInTheMetricsAndInHealth() throws Exception {
-        try (var pages = new StagedPages(new StagedRoster(), ticker);
+        try (var pages = new ManagementFixture(new FakeRoster(), ticker);
                 var workers = new Workers(ticker)) {
-            pages.work(workers);
+            pages.setWorkers(workers);
             assertThat(pages.get("/health").body()).doesNotContain("workers");
 
             workers.create("acme-renewal", WorkersTest::fail).start();

@@ -23,31 +23,31 @@ record AnnouncedInstance(
     /** All instances of a message, in its order. */
     static List<AnnouncedInstance> in(DnsMessage message) {
         var all = new ArrayList<AnnouncedInstance>();
-        var records = message.told().toList();
+        var records = message.answersAndAdditionals().toList();
         for (var entry : records) {
-            if (entry instanceof ResourceRecord.Place place) {
-                of(place, records).ifPresent(all::add);
+            if (entry instanceof ResourceRecord.Place srv) {
+                of(srv, records).ifPresent(all::add);
             }
         }
         return all;
     }
 
     /** Whether another message announces the same, perhaps in another domain. */
-    boolean saysTheSameAs(AnnouncedInstance other) {
+    boolean hasSameContent(AnnouncedInstance other) {
         return port == other.port && address.equals(other.address) && text.equals(other.text);
     }
 
     private static Optional<AnnouncedInstance> of(
-            ResourceRecord.Place place, List<ResourceRecord> records) {
-        var text = named(place.name(), ResourceRecord.Text.class, records).findFirst();
-        var address = address(place.target(), records);
-        if (text.isEmpty() || address.isEmpty() || place.port() == 0) {
+            ResourceRecord.Place srv, List<ResourceRecord> records) {
+        var text = named(srv.name(), ResourceRecord.Text.class, records).findFirst();
+        var address = address(srv.target(), records);
+        if (text.isEmpty() || address.isEmpty() || srv.port() == 0) {
             return Optional.empty();
         }
-        var isGone = place.ttl() == 0 || text.get().ttl() == 0;
+        var isGone = srv.ttl() == 0 || text.get().ttl() == 0;
         return Optional.of(
                 new AnnouncedInstance(
-                        place.name(), address.get(), place.port(), text.get().pieces(), isGone));
+                        srv.name(), address.get(), srv.port(), text.get().pieces(), isGone));
     }
 
     private static <T extends ResourceRecord> Stream<T> named(

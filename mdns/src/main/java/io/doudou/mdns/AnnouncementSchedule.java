@@ -16,17 +16,17 @@ final class AnnouncementSchedule {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final RandomGenerator random;
-    private final long againNanos;
+    private final long repeatNanos;
     private int done;
     private long nextNanos;
 
     /**
      * Begins at once.
      *
-     * @param again the interval of later announcements; zero: none
+     * @param repeatInterval the interval of later announcements; zero: none
      */
-    AnnouncementSchedule(Duration again, RandomGenerator random, long now) {
-        this.againNanos = again.toNanos();
+    AnnouncementSchedule(Duration repeatInterval, RandomGenerator random, long now) {
+        this.repeatNanos = repeatInterval.toNanos();
         this.random = random;
         this.nextNanos = now;
     }
@@ -51,7 +51,7 @@ final class AnnouncementSchedule {
     }
 
     private boolean isOver() {
-        return againNanos == 0 && done >= PROBES + ANNOUNCEMENTS;
+        return repeatNanos == 0 && done >= PROBES + ANNOUNCEMENTS;
     }
 
     private long gapNanos() {
@@ -61,7 +61,7 @@ final class AnnouncementSchedule {
         return switch (done - PROBES) {
             case 1 -> SECOND;
             case 2 -> 2 * SECOND;
-            default -> againNanos;
+            default -> repeatNanos;
         };
     }
 }

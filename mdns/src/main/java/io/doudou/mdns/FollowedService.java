@@ -10,7 +10,7 @@ import java.util.Map;
 final class FollowedService {
 
     final String name;
-    final Map<String, Seen> nodes = new HashMap<>();
+    final Map<String, RemoteNode> nodes = new HashMap<>();
 
     /** When this program last looked it up. */
     long usedNanos;
@@ -24,13 +24,13 @@ final class FollowedService {
     boolean isSearched;
 
     /** When any query was last sent. */
-    long askedNanos;
+    long queriedNanos;
 
     /** When a node last responded or announced itself; before {@link #searchedNanos} if never. */
-    long heardNanos;
+    long receivedNanos;
 
     /** Whether a goodbye for a node arrived, which may be forged. */
-    boolean isDoubted;
+    boolean hasGoodbye;
 
     /** Whether a warning was logged that not all of its nodes are kept. */
     boolean isWarned;
@@ -43,28 +43,28 @@ final class FollowedService {
         this.usedNanos = now;
         this.nextNanos = now;
         this.searchedNanos = now;
-        this.heardNanos = now - 1;
+        this.receivedNanos = now - 1;
     }
 
     /** Ids of the nodes that have not responded since the last query. */
     List<String> silent() {
         return nodes.entrySet().stream()
-                .filter(node -> node.getValue().heardNanos - askedNanos < 0)
+                .filter(node -> node.getValue().receivedNanos - queriedNanos < 0)
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** A node of another program. */
-    static final class Seen {
-        final AnnouncedInstance told;
+    static final class RemoteNode {
+        final AnnouncedInstance instance;
         final Service service;
-        long heardNanos;
+        long receivedNanos;
         int misses;
 
-        Seen(AnnouncedInstance told, Service service, long now) {
-            this.told = told;
+        RemoteNode(AnnouncedInstance instance, Service service, long now) {
+            this.instance = instance;
             this.service = service;
-            this.heardNanos = now;
+            this.receivedNanos = now;
         }
     }
 }

@@ -17,11 +17,11 @@ import java.util.Optional;
  * The network interfaces in use. Packets are received on all of them, and sent over loopback only
  * where there is nothing else.
  */
-record Interfaces(List<NetworkInterface> heard, List<NetworkInterface> spoken) {
+record Interfaces(List<NetworkInterface> receiving, List<NetworkInterface> sending) {
 
     Interfaces {
-        heard = List.copyOf(heard);
-        spoken = List.copyOf(spoken);
+        receiving = List.copyOf(receiving);
+        sending = List.copyOf(sending);
     }
 
     /**
@@ -46,7 +46,7 @@ record Interfaces(List<NetworkInterface> heard, List<NetworkInterface> spoken) {
 
     /** An address at which other hosts on these networks reach this machine, IPv4 first. */
     Optional<String> address() {
-        return spoken.stream()
+        return sending.stream()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
                 .min(Comparator.comparing(Inet6Address.class::isInstance))
@@ -55,18 +55,18 @@ record Interfaces(List<NetworkInterface> heard, List<NetworkInterface> spoken) {
 
     /** Whether other machines can be reached. */
     boolean reachOthers() {
-        return spoken.stream().anyMatch(each -> !isLoopback(each));
+        return sending.stream().anyMatch(each -> !isLoopback(each));
     }
 
     /**
      * Whether an address is private or on a local network (RFC 6762, 11). Responses to other
      * addresses could be abused to flood them.
      */
-    boolean isNear(InetAddress address) {
+    boolean isLocalNetwork(InetAddress address) {
         return address.isLoopbackAddress()
                 || address.isLinkLocalAddress()
                 || address.isSiteLocalAddress()
-                || heard.stream()
+                || receiving.stream()
                         .flatMap(each -> each.getInterfaceAddresses().stream())
                         .anyMatch(own -> isInNetwork(own, address));
     }

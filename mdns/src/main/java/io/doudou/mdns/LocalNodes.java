@@ -32,19 +32,19 @@ final class LocalNodes {
 
     private final Domains domains;
     private final String host;
-    private final Duration again;
+    private final Duration repeatInterval;
     private final RandomGenerator random;
     private final Map<Key, Announced> nodes = new LinkedHashMap<>();
 
     /**
      * @param host the name of this machine, one label and a dot
-     * @param again the interval of announcements after the initial ones; zero for none
+     * @param repeatInterval the interval of announcements after the initial ones; zero for none
      * @param random adds jitter, so that machines do not all send at the same moment
      */
-    LocalNodes(Domains domains, String host, Duration again, RandomGenerator random) {
+    LocalNodes(Domains domains, String host, Duration repeatInterval, RandomGenerator random) {
         this.domains = domains;
         this.host = host;
-        this.again = again;
+        this.repeatInterval = repeatInterval;
         this.random = random;
     }
 
@@ -55,19 +55,20 @@ final class LocalNodes {
      */
     void add(Publication node, long now) {
         var key = new Key(node.payload().service(), node.id());
-        var localNodes = localNodes(node);
+        var records = recordsOf(node);
         var before = nodes.get(key);
-        if (before != null && before.localNodes.equals(localNodes)) {
+        if (before != null && before.records.equals(records)) {
             return;
         }
         if (before == null && nodes.size() >= NODES_MAX) {
             throw new IllegalArgumentException(
                     "more than " + NODES_MAX + " nodes of one program are announced");
         }
-        nodes.put(key, new Announced(localNodes, new AnnouncementSchedule(again, random, now)));
+        nodes.put(
+                key, new Announced(records, new AnnouncementSchedule(repeatInterval, random, now)));
     }
 
-    private List<NodeRecords> localNodes(Publication node) {
+    private List<NodeRecords> recordsOf(Publication node) {
         return domains.names().stream()
                 .map(domain -> NodeRecords.node(node, domain, host))
                 .toList();
@@ -76,16 +77,14 @@ final class LocalNodes {
     /** Withdraws a node; returns the messages to send, none if it is unknown. */
     List<DnsMessage> remove(String service, String id) {
         var gone = nodes.remove(new Key(service, id));
-        return gone == null
-                ? List.of()
-                : gone.localNodes.stream().map(NodeRecords::goodbye).toList();
+        return gone == null ? List.of() : gone.records.stream().map(NodeRecords::goodbye).toList();
     }
 
     /** Withdraws all nodes. */
     List<DnsMessage> removeAll() {
         var goodbyes =
                 nodes.values().stream()
-                        .flatMap(node -> node.localNodes.stream())
+                        .flatMap(node -> node.records.stream())
                         .map(NodeRecords::goodbye)
                         .toList();
         nodes.clear();
@@ -111,7 +110,7 @@ final class LocalNodes {
     List<DnsMessage> answers(Question question) {
         var answers = new ArrayList<DnsMessage>();
         for (var node : nodes.values()) {
-            node.localNodes.forEach(offer -> offer.answer(question).ifPresent(answers::add));
+            node.records.forEach(records -> records.answer(question).ifPresent(answers::add));
         }
         for (var domain : domains.names()) {
             if (Domains.key(question.name()).endsWith(Domains.key(domain))) {
@@ -149,16 +148,16 @@ final class LocalNodes {
         for (var node : nodes.values()) {
             if (node.schedule.waitNanos(now) <= 0) {
                 var step = node.schedule.take(now);
-                messages.add(message(node.localNodes.getFirst(), step));
+                messages.add(message(node.records.getFirst(), step));
             }
         }
         return messages;
     }
 
-    private static DnsMessage message(NodeRecords offer, AnnouncementSchedule.Step step) {
+    private static DnsMessage message(NodeRecords records, AnnouncementSchedule.Step step) {
         return switch (step) {
-            case PROBE -> offer.probe();
-            case ANNOUNCE -> offer.announcement();
+            case PROBE -> records.probe();
+            case ANNOUNCE -> records.announcement();
         };
     }
 
@@ -172,5 +171,5 @@ final class LocalNodes {
 
     private record Key(String service, String id) {}
 
-    private record Announced(List<NodeRecords> localNodes, AnnouncementSchedule schedule) {}
+    private record Announced(List<NodeRecords> records, AnnouncementSchedule schedule) {}
 }

@@ -18,7 +18,7 @@ import java.util.List;
 final class MdnsLoop implements AutoCloseable {
 
     /** How often the network interfaces are checked. */
-    private static final Duration JOIN = Duration.ofSeconds(30);
+    private static final Duration REJOIN_INTERVAL = Duration.ofSeconds(30);
 
     private static final int NANOS_PER_MILLI = 1_000_000;
 
@@ -102,7 +102,7 @@ final class MdnsLoop implements AutoCloseable {
     /** Sends due messages; returns how long the worker may sleep. */
     private long turn() {
         long now = ticker.nanos();
-        if (now - joinedNanos >= JOIN.toNanos()) {
+        if (now - joinedNanos >= REJOIN_INTERVAL.toNanos()) {
             joinedNanos = now;
             sockets.join();
         }
@@ -113,7 +113,7 @@ final class MdnsLoop implements AutoCloseable {
             left = protocol.waitNanos(now);
         }
         due.forEach(sockets::send);
-        return Math.min(left, joinedNanos + JOIN.toNanos() - now);
+        return Math.min(left, joinedNanos + REJOIN_INTERVAL.toNanos() - now);
     }
 
     /** Reads all packets, and wakes the threads that wait for them. */

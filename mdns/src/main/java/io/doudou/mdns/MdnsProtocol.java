@@ -64,7 +64,7 @@ final class MdnsProtocol {
             if (localNodes.has(service.name(), node.id())) {
                 view.deregister(service.withNodes(List.of(node)));
                 localNodes.remove(service.name(), node.id()).stream()
-                        .map(Outgoing.Tell::new)
+                        .map(Outgoing.UnsolicitedMulticast::new)
                         .forEach(goodbyes::add);
             }
         }
@@ -73,7 +73,9 @@ final class MdnsProtocol {
 
     /** Withdraws all nodes. */
     List<Outgoing> removeAll() {
-        return localNodes.removeAll().stream().<Outgoing>map(Outgoing.Tell::new).toList();
+        return localNodes.removeAll().stream()
+                .<Outgoing>map(Outgoing.UnsolicitedMulticast::new)
+                .toList();
     }
 
     /** The names of the services that are announced here. */
@@ -81,7 +83,7 @@ final class MdnsProtocol {
         return localNodes.services();
     }
 
-    boolean offersHere(String service) {
+    boolean isLocal(String service) {
         return localNodes.has(service);
     }
 
@@ -99,17 +101,17 @@ final class MdnsProtocol {
         return remoteNodes.follow(name, now);
     }
 
-    List<Outgoing> ask(FollowedService service, long now) {
-        return asking(remoteNodes.ask(service, now));
+    List<Outgoing> query(FollowedService service, long now) {
+        return toQueries(remoteNodes.query(service, now));
     }
 
     ServiceNames listed() {
         return listed;
     }
 
-    List<Outgoing> askForList(long now) {
-        listed.ask(now);
-        return asking(RemoteNodes.questions(NodeRecords.LIST, domains));
+    List<Outgoing> queryList(long now) {
+        listed.beginQuery(now);
+        return toQueries(RemoteNodes.questions(NodeRecords.LIST, domains));
     }
 
     /**
@@ -121,11 +123,11 @@ final class MdnsProtocol {
         received++;
         try {
             var message = DnsReader.read(packet);
-            if (message.isQuestion()) {
+            if (message.isQuery()) {
                 return replies(message.questions(), from);
             }
-            if (message.isTelling()) {
-                AnnouncedInstance.in(message).forEach(told -> hear(told, now));
+            if (message.isResponse()) {
+                AnnouncedInstance.in(message).forEach(instance -> handleInstance(instance, now));
             }
         } catch (Malformed nonsense) {
             refused++;
@@ -141,10 +143,10 @@ final class MdnsProtocol {
                 .toList();
     }
 
-    private void hear(AnnouncedInstance told, long now) {
+    private void handleInstance(AnnouncedInstance instance, long now) {
         try {
-            listed.hear(told, now);
-            remoteNodes.hear(told, now);
+            listed.handleInstance(instance, now);
+            remoteNodes.handleInstance(instance, now);
         } catch (Malformed nonsense) {
             // An invalid instance does not affect the others in its message.
             refused++;
@@ -154,8 +156,8 @@ final class MdnsProtocol {
     /** The messages that are due now. */
     List<Outgoing> due(long now) {
         var all = new ArrayList<Outgoing>();
-        localNodes.due(now).forEach(message -> all.add(new Outgoing.Tell(message)));
-        all.addAll(asking(remoteNodes.due(now)));
+        localNodes.due(now).forEach(message -> all.add(new Outgoing.UnsolicitedMulticast(message)));
+        all.addAll(toQueries(remoteNodes.due(now)));
         return all;
     }
 
@@ -180,7 +182,7 @@ final class MdnsProtocol {
                         remoteNodes.nodeCount()));
     }
 
-    private static List<Outgoing> asking(List<DnsMessage> questions) {
-        return questions.stream().<Outgoing>map(Outgoing.Ask::new).toList();
+    private static List<Outgoing> toQueries(List<DnsMessage> questions) {
+        return questions.stream().<Outgoing>map(Outgoing.MulticastQuery::new).toList();
     }
 }

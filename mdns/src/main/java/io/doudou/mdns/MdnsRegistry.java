@@ -102,20 +102,20 @@ public final class MdnsRegistry implements Registry {
         var nodes = new ArrayList<Publication>();
         for (var node : service.nodes()) {
             var owner = "node " + node.id() + " of service " + service.name();
-            nodes.add(Publication.of(service, node, Place.of(node.address(), owner)));
+            nodes.add(Publication.of(service, node, NodeSocketAddress.of(node.address(), owner)));
         }
         synchronized (this) {
-            var here = open();
+            var openLoop = open();
             var now = ticker.nanos();
-            nodes.forEach(node -> here.protocol().add(service, node, now));
-            here.wakeup();
+            nodes.forEach(node -> openLoop.protocol().add(service, node, now));
+            openLoop.wakeup();
         }
     }
 
     @Override
     public synchronized void deregister(Service service) {
-        var here = open();
-        here.send(here.protocol().remove(service));
+        var openLoop = open();
+        openLoop.send(openLoop.protocol().remove(service));
     }
 
     @Override
@@ -128,11 +128,11 @@ public final class MdnsRegistry implements Registry {
     @Override
     public synchronized List<Service> lookup(String name, Predicate<List<Service>> isEnough) {
         var known = lookup(name);
-        var here = open();
-        if (!here.protocol().isName(name)) {
+        var openLoop = open();
+        if (!openLoop.protocol().isName(name)) {
             return known;
         }
-        long end = here.protocol().follow(name, ticker.nanos()).searchedNanos + waitNanos;
+        long end = openLoop.protocol().follow(name, ticker.nanos()).searchedNanos + waitNanos;
         for (long now = ticker.nanos();
                 !isEnough.test(known) && now - end < 0;
                 now = ticker.nanos()) {
@@ -145,24 +145,24 @@ public final class MdnsRegistry implements Registry {
 
     @Override
     public synchronized List<String> list() {
-        var here = open();
-        var listed = here.protocol().listed();
-        here.send(here.protocol().askForList(ticker.nanos()));
+        var openLoop = open();
+        var listed = openLoop.protocol().listed();
+        openLoop.send(openLoop.protocol().queryList(ticker.nanos()));
         long began = ticker.nanos();
-        await(here, began, QUIET_NANOS, listed::heardNanos);
+        await(openLoop, began, QUIET_NANOS, listed::receivedNanos);
         requireOpen();
         var names = new TreeSet<>(listed.names());
-        names.addAll(here.protocol().ownServices());
+        names.addAll(openLoop.protocol().ownServices());
         return List.copyOf(names);
     }
 
     @Override
     public synchronized Watch watch(String name) {
-        var here = open();
-        if (!here.protocol().isName(name)) {
+        var openLoop = open();
+        if (!openLoop.protocol().isName(name)) {
             return view.watch(name);
         }
-        here.protocol().follow(name, ticker.nanos()).watches++;
+        openLoop.protocol().follow(name, ticker.nanos()).watches++;
         search(name);
         return new FollowingWatch(view.watch(name), () -> unwatched(name));
     }
@@ -216,27 +216,27 @@ public final class MdnsRegistry implements Registry {
 
     /** Sends a query and waits for responses, unless the cached result is sufficient. */
     private void search(String name) {
-        var here = open();
-        if (!here.protocol().isName(name)) {
+        var openLoop = open();
+        if (!openLoop.protocol().isName(name)) {
             return;
         }
         long now = ticker.nanos();
-        var service = here.protocol().follow(name, now);
+        var service = openLoop.protocol().follow(name, now);
         var isLongAgo = now - service.searchedNanos >= ABSENT.toNanos();
         if (!service.isSearched || (isLongAgo && view.lookup(name).isEmpty())) {
             service.isSearched = true;
-            here.send(here.protocol().ask(service, now));
+            openLoop.send(openLoop.protocol().query(service, now));
             service.searchedNanos = ticker.nanos();
         }
         long began = service.searchedNanos;
         // When this program offers the service itself, do not wait the whole timeout for others.
-        var isHere = here.protocol().offersHere(name);
-        var quietNanos = service.watches > 0 && !isHere ? 0 : QUIET_NANOS;
+        var isLocal = openLoop.protocol().isLocal(name);
+        var quietNanos = service.watches > 0 && !isLocal ? 0 : QUIET_NANOS;
         await(
-                here,
+                openLoop,
                 began,
                 quietNanos,
-                () -> isHere ? Math.max(began, service.heardNanos) : service.heardNanos);
+                () -> isLocal ? Math.max(began, service.receivedNanos) : service.receivedNanos);
     }
 
     /**
@@ -244,20 +244,20 @@ public final class MdnsRegistry implements Registry {
      *
      * @param began when the query was sent
      * @param quietNanos how long there must be no further response
-     * @param heard when the last response arrived; before {@code began}: none
+     * @param lastResponse when the last response arrived; before {@code began}: none
      */
-    private void await(MdnsLoop here, long began, long quietNanos, LongSupplier heard) {
+    private void await(MdnsLoop openLoop, long began, long quietNanos, LongSupplier lastResponse) {
         while (!closed) {
             long now = ticker.nanos();
-            long last = heard.getAsLong();
+            long last = lastResponse.getAsLong();
             var isAnswered = last - began >= 0;
             long end = Math.min(began + waitNanos, isAnswered ? last + quietNanos : Long.MAX_VALUE);
             if (now - end < 0) {
                 pause(end - now);
-            } else if (isAnswered || here.hasReadAll(end) || isTooLate(began, now)) {
+            } else if (isAnswered || openLoop.hasReadAll(end) || isTooLate(began, now)) {
                 return;
             } else {
-                here.wakeup();
+                openLoop.wakeup();
                 pause(QUIET_NANOS);
             }
         }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The registry view with metrics of the network. */
-record MdnsRoster(Roster answers, Supplier<List<Figure>> counted) implements Roster {
+record MdnsRoster(Roster delegate, Supplier<List<Figure>> metrics) implements Roster {
 
     @Override
     public List<Sighting> sightings() {
-        return answers.sightings();
+        return delegate.sightings();
     }
 
     @Override
     public List<Figure> figures() {
-        return counted.get();
+        return metrics.get();
     }
 }

@@ -23,13 +23,18 @@ record Publication(String id, InetAddress address, int port, TextPayload payload
     /**
      * The announcement of a node.
      *
-     * @param place where it listens
+     * @param socketAddress where it listens
      */
-    static Publication of(Service service, Node node, Place place) {
-        var told = MicroForm.of(service, node, REGISTRY);
-        var metadata = told.nodes().getFirst().metadata();
-        var payload = new TextPayload(told.name(), told.version(), told.endpoints(), metadata);
-        return new Publication(node.id(), place.address(), place.port(), payload);
+    static Publication of(Service service, Node node, NodeSocketAddress socketAddress) {
+        var microService = MicroForm.of(service, node, REGISTRY);
+        var metadata = microService.nodes().getFirst().metadata();
+        var payload =
+                new TextPayload(
+                        microService.name(),
+                        microService.version(),
+                        microService.endpoints(),
+                        metadata);
+        return new Publication(node.id(), socketAddress.address(), socketAddress.port(), payload);
     }
 
     /** The service with this node alone, as it was registered, or as go-micro describes it. */

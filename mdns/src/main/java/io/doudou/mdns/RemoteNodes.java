@@ -50,7 +50,7 @@ final class RemoteNodes {
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
     /** Missed responses in a row after which a node is removed. */
-    static final int SILENCES_MAX = 3;
+    static final int MISSES_MAX = 3;
 
     /** How long a service is followed after its last use. */
     static final Duration IDLE = Duration.ofMinutes(1);
@@ -96,9 +96,9 @@ final class RemoteNodes {
     }
 
     /** Queries for the nodes of a service, in each domain. */
-    List<DnsMessage> ask(FollowedService service, long now) {
-        service.askedNanos = now;
-        service.isDoubted = false;
+    List<DnsMessage> query(FollowedService service, long now) {
+        service.queriedNanos = now;
+        service.hasGoodbye = false;
         service.nextNanos = now + RESPONSE_TIMEOUT.toNanos();
         return questions(service.name, domains);
     }
@@ -115,20 +115,20 @@ final class RemoteNodes {
      *
      * @throws Malformed when it belongs to a followed service but is invalid
      */
-    void hear(AnnouncedInstance told, long now) {
-        var service = serviceOf(told.name());
+    void handleInstance(AnnouncedInstance instance, long now) {
+        var service = serviceOf(instance.name());
         if (service.isEmpty()) {
             return;
         }
-        var of = service.get();
-        var id = idOf(told.name(), of);
-        if (own.has(of.name, id)) {
+        var followedService = service.get();
+        var id = idOf(instance.name(), followedService);
+        if (own.has(followedService.name, id)) {
             return;
         }
-        if (told.isGone()) {
-            goodbye(of, id, now);
+        if (instance.isGone()) {
+            goodbye(followedService, id, now);
         } else {
-            present(of, id, told, now);
+            handlePresent(followedService, id, instance, now);
         }
     }
 
@@ -162,21 +162,22 @@ final class RemoteNodes {
         }
     }
 
-    private void present(FollowedService of, String id, AnnouncedInstance told, long now) {
-        var known = of.nodes.get(id);
-        if (known != null && known.told.saysTheSameAs(told)) {
-            known.heardNanos = now;
+    private void handlePresent(
+            FollowedService followedService, String id, AnnouncedInstance instance, long now) {
+        var known = followedService.nodes.get(id);
+        if (known != null && known.instance.hasSameContent(instance)) {
+            known.receivedNanos = now;
             if (known.misses > 0) {
                 known.misses = 0;
                 view.register(known.service);
             }
-        } else if (known != null || hasRoom(of)) {
-            see(of, id, told, now);
+        } else if (known != null || hasCapacity(followedService)) {
+            addNode(followedService, id, instance, now);
         } else {
-            warn(of);
+            warn(followedService);
             return;
         }
-        of.heardNanos = now;
+        followedService.receivedNanos = now;
     }
 
     /** Logs a warning, once for each service. */
@@ -193,36 +194,51 @@ final class RemoteNodes {
         }
     }
 
-    private boolean hasRoom(FollowedService of) {
-        return of.nodes.size() < NODES_MAX && nodeCount < ALL_NODES_MAX;
+    private boolean hasCapacity(FollowedService followedService) {
+        return followedService.nodes.size() < NODES_MAX && nodeCount < ALL_NODES_MAX;
     }
 
-    private void see(FollowedService of, String id, AnnouncedInstance told, long now) {
-        if (told.address().isAnyLocalAddress() || told.address().isMulticastAddress()) {
+    private void addNode(
+            FollowedService followedService, String id, AnnouncedInstance instance, long now) {
+        if (instance.address().isAnyLocalAddress() || instance.address().isMulticastAddress()) {
             throw new Malformed(
-                    "node " + id + " of " + of.name + " has an address that cannot be used");
+                    "node "
+                            + id
+                            + " of "
+                            + followedService.name
+                            + " has an address that cannot be used");
         }
-        var payload = TextPayload.read(told.text());
-        if (!payload.service().equals(of.name)) {
+        var payload = TextPayload.read(instance.text());
+        if (!payload.service().equals(followedService.name)) {
             throw new Malformed(
-                    "node " + id + " of " + of.name + " names another service in its TXT record");
+                    "node "
+                            + id
+                            + " of "
+                            + followedService.name
+                            + " names another service in its TXT record");
         }
-        var service = new Publication(id, told.address(), told.port(), payload).service();
-        nodeCount += of.nodes.put(id, new FollowedService.Seen(told, service, now)) == null ? 1 : 0;
+        var service = new Publication(id, instance.address(), instance.port(), payload).service();
+        nodeCount +=
+                followedService.nodes.put(
+                                        id, new FollowedService.RemoteNode(instance, service, now))
+                                == null
+                        ? 1
+                        : 0;
         view.register(service);
     }
 
-    private void goodbye(FollowedService of, String id, long now) {
-        if (remove(of, id)) {
+    private void goodbye(FollowedService followedService, String id, long now) {
+        if (remove(followedService, id)) {
             // At most once a second, however many goodbyes arrive.
-            var again = Math.max(0, of.askedNanos + RESPONSE_TIMEOUT.toNanos() - now);
-            of.nextNanos = now + Math.min(again, RESPONSE_TIMEOUT.toNanos());
-            of.isDoubted = true;
+            var again =
+                    Math.max(0, followedService.queriedNanos + RESPONSE_TIMEOUT.toNanos() - now);
+            followedService.nextNanos = now + Math.min(again, RESPONSE_TIMEOUT.toNanos());
+            followedService.hasGoodbye = true;
         }
     }
 
-    private boolean remove(FollowedService of, String id) {
-        var gone = of.nodes.remove(id);
+    private boolean remove(FollowedService followedService, String id) {
+        var gone = followedService.nodes.remove(id);
         if (gone == null) {
             return false;
         }
@@ -240,21 +256,21 @@ final class RemoteNodes {
             }
             if (service.watches == 0 && now - service.usedNanos > IDLE.toNanos()) {
                 forget(service);
-            } else if (isToBeAsked(service, now)) {
-                messages.addAll(ask(service, now));
+            } else if (isQueryDue(service, now)) {
+                messages.addAll(query(service, now));
             }
         }
         return messages;
     }
 
     /** Counts missed responses; if there are any, the service is queried again at once. */
-    private boolean isToBeAsked(FollowedService service, long now) {
+    private boolean isQueryDue(FollowedService service, long now) {
         var isAnySilent = false;
         for (var id : service.silent()) {
             isAnySilent |= miss(service, id);
         }
-        long left = service.askedNanos + refreshNanos - now;
-        if (isAnySilent || service.isDoubted || left <= 0) {
+        long left = service.queriedNanos + refreshNanos - now;
+        if (isAnySilent || service.hasGoodbye || left <= 0) {
             return true;
         }
         service.nextNanos = now + left;
@@ -264,7 +280,7 @@ final class RemoteNodes {
     /** Counts a missed response; returns whether the node is still listed. */
     private boolean miss(FollowedService service, String id) {
         var seen = service.nodes.get(id);
-        if (seen == null || ++seen.misses >= SILENCES_MAX) {
+        if (seen == null || ++seen.misses >= MISSES_MAX) {
             remove(service, id);
             return false;
         }

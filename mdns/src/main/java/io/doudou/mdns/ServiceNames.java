@@ -15,36 +15,36 @@ final class ServiceNames {
     /** The time at which each name was last received. */
     private final Map<String, Long> names = new LinkedHashMap<>();
 
-    private boolean isAsked;
-    private long heardNanos;
+    private boolean isQueried;
+    private long receivedNanos;
 
     ServiceNames(Domains domains) {
         this.domains = domains;
     }
 
     /** Clears the list before a new request. */
-    void ask(long now) {
-        names.values().removeIf(told -> told - now < 0);
-        isAsked = true;
-        heardNanos = now - 1;
+    void beginQuery(long now) {
+        names.values().removeIf(time -> time - now < 0);
+        isQueried = true;
+        receivedNanos = now - 1;
     }
 
     /** When an entry last arrived; earlier than the request if none did. */
-    long heardNanos() {
-        return heardNanos;
+    long receivedNanos() {
+        return receivedNanos;
     }
 
     /** Adds the instance if it is an entry of the service list. */
-    void hear(AnnouncedInstance told, long now) {
-        var name = domains.within(told.name()).orElse("");
+    void handleInstance(AnnouncedInstance instance, long now) {
+        var name = domains.within(instance.name()).orElse("");
         var suffix = "." + NodeRecords.LIST;
-        if (!isAsked || told.isGone() || !name.endsWith(suffix)) {
+        if (!isQueried || instance.isGone() || !name.endsWith(suffix)) {
             return;
         }
         var service = name.substring(0, name.length() - suffix.length());
         if (names.size() < NAMES_MAX || names.containsKey(service)) {
             names.put(service, now);
-            heardNanos = now;
+            receivedNanos = now;
         }
     }
 

@@ -27,14 +27,14 @@ final class Sockets implements AutoCloseable {
 
     private final String names;
     private final Selector selector;
-    private final List<Family> families;
+    private final List<FamilySockets> families;
     private final ByteBuffer buffer = ByteBuffer.allocate(DnsLimits.READ_BYTES_MAX);
     private volatile Interfaces interfaces;
 
     /** Whether a warning was logged that no other machine is reached. Guarded by this. */
     private boolean isWarned;
 
-    private Sockets(String names, Selector selector, List<Family> families) {
+    private Sockets(String names, Selector selector, List<FamilySockets> families) {
         this.names = names;
         this.selector = selector;
         this.families = List.copyOf(families);
@@ -53,17 +53,17 @@ final class Sockets implements AutoCloseable {
      * @throws Unreachable when port 5353 cannot be shared
      */
     static Sockets open(String names) {
-        var families = new ArrayList<Family>();
+        var families = new ArrayList<FamilySockets>();
         Selector selector = null;
         try {
             selector = Selector.open();
-            families.add(Family.ipv4(selector));
-            Family.ipv6(selector).ifPresent(families::add);
+            families.add(FamilySockets.ipv4(selector));
+            FamilySockets.ipv6(selector).ifPresent(families::add);
             var sockets = new Sockets(names, selector, families);
             sockets.join();
             return sockets;
         } catch (IOException e) {
-            families.forEach(Family::close);
+            families.forEach(FamilySockets::close);
             if (selector != null) {
                 close(selector);
             }
@@ -78,16 +78,17 @@ final class Sockets implements AutoCloseable {
     void join() {
         var now = Interfaces.find(names);
         interfaces = now;
-        families.forEach(family -> family.join(now.heard()));
-        if (now.spoken().isEmpty() || (names.isBlank() && !now.reachOthers())) {
-            complain("there is no network interface that can multicast");
+        families.forEach(family -> family.join(now.receiving()));
+        if (now.sending().isEmpty() || (names.isBlank() && !now.reachOthers())) {
+            warnOnce("there is no network interface that can multicast");
         }
     }
 
     void send(Outgoing outgoing) {
         switch (outgoing) {
-            case Outgoing.Ask ask -> toAll(ask.message(), true);
-            case Outgoing.Tell tell -> toAll(tell.message(), false);
+            case Outgoing.MulticastQuery query -> multicast(query.message(), true);
+            case Outgoing.UnsolicitedMulticast unsolicited ->
+                    multicast(unsolicited.message(), false);
             case Outgoing.Reply reply -> reply(DnsWriter.write(reply.message()), reply.to());
         }
     }
@@ -99,23 +100,23 @@ final class Sockets implements AutoCloseable {
     }
 
     /** Synchronized, because the interface is a property of the socket. */
-    private synchronized void toAll(DnsMessage message, boolean isQuestion) {
+    private synchronized void multicast(DnsMessage message, boolean isQuery) {
         var packet = DnsWriter.write(message);
         var now = interfaces;
         var isSent = false;
         for (var family : families) {
-            for (var network : now.spoken()) {
-                isSent |= family.toGroup(packet, network, isQuestion);
+            for (var network : now.sending()) {
+                isSent |= family.toGroup(packet, network, isQuery);
             }
         }
         if (!isSent) {
-            complain("no packet can be sent");
+            warnOnce("no packet can be sent");
         } else if (now.reachOthers()) {
             isWarned = false;
         }
     }
 
-    private synchronized void complain(String why) {
+    private synchronized void warnOnce(String why) {
         if (!isWarned) {
             isWarned = true;
             LOG.log(
@@ -138,13 +139,13 @@ final class Sockets implements AutoCloseable {
     boolean receive(Inbox inbox) throws IOException {
         var isAll = true;
         for (var family : families) {
-            isAll &= family.receive(buffer, BATCH, (packet, from) -> hand(packet, from, inbox));
+            isAll &= family.receive(buffer, BATCH, (packet, from) -> deliver(packet, from, inbox));
         }
         return isAll;
     }
 
-    private void hand(byte[] packet, InetSocketAddress from, Inbox inbox) {
-        if (interfaces.isNear(from.getAddress())) {
+    private void deliver(byte[] packet, InetSocketAddress from, Inbox inbox) {
+        if (interfaces.isLocalNetwork(from.getAddress())) {
             inbox.receive(packet, from);
         }
     }
@@ -156,7 +157,7 @@ final class Sockets implements AutoCloseable {
 
     @Override
     public void close() {
-        families.forEach(Family::close);
+        families.forEach(FamilySockets::close);
         close(selector);
     }
 

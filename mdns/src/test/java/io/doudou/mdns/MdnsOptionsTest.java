@@ -48,7 +48,7 @@ class MdnsOptionsTest {
                 "http://[fd00::1]"
             })
     void addressesOfNodesAreReadInAllTheirForms(String address) {
-        var place = Place.of(address, "a");
+        var place = NodeSocketAddress.of(address, "a");
         assertThat(place.port()).isIn(6060, 443, 80);
     }
 
@@ -64,7 +64,7 @@ class MdnsOptionsTest {
                 "224.0.0.1:1"
             })
     void anUncallableAddressIsRefused(String address) {
-        assertThatThrownBy(() -> Place.of(address, "node a"))
+        assertThatThrownBy(() -> NodeSocketAddress.of(address, "node a"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("node a");
     }

@@ -129,13 +129,13 @@ class OddNetworksTest {
     }
 
     private static boolean flood(int packets) throws Exception {
-        var chance = new SplittableRandom(1);
+        var random = new SplittableRandom(1);
         var recorded = new ArrayList<>(Recorded.packets().values());
         try (var socket = new DatagramSocket()) {
             var to = new InetSocketAddress(InetAddress.ofLiteral("224.0.0.251"), 5353);
             for (int i = 0; i < packets; i++) {
-                var packet = recorded.get(chance.nextInt(recorded.size())).clone();
-                packet[chance.nextInt(packet.length)] ^= (byte) (1 << chance.nextInt(8));
+                var packet = recorded.get(random.nextInt(recorded.size())).clone();
+                packet[random.nextInt(packet.length)] ^= (byte) (1 << random.nextInt(8));
                 socket.send(new DatagramPacket(packet, packet.length, to));
             }
         }

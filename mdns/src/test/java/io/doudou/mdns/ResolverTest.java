@@ -76,9 +76,9 @@ class ResolverTest {
     @Test
     void nodesAreGroupedByVersionAndReplacedById() {
         rig.follow("greeter");
-        rig.tell(Rig.answer(Rig.other("greeter", "a", 6060)));
-        rig.tell(Rig.answer(Rig.other("greeter", "b", 6061)));
-        rig.tell(Rig.answer(Rig.other("greeter", "a", 7070, "local.")));
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 6060)));
+        rig.deliver(Rig.answer(Rig.other("greeter", "b", 6061)));
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 7070, "local.")));
 
         assertThat(rig.view.lookup("greeter")).hasSize(1);
         assertThat(rig.nodes("greeter"))
@@ -94,7 +94,7 @@ class ResolverTest {
         there.announce(service);
         rig.follow("greeter");
 
-        there.ask("greeter.micro.").forEach(rig::tell);
+        there.query("greeter.micro.").forEach(rig::deliver);
 
         assertThat(rig.view.lookup("greeter")).containsExactly(service);
     }
@@ -105,7 +105,7 @@ class ResolverTest {
         for (var entry :
                 List.of("yes", "{}", "{\"address\":\"a b\"}", "{\"address\":\"ftp://a\"}")) {
             var metadata = Map.of("doudou", entry, "protocol", "mucp");
-            rig.tell(Rig.answer(offer(new TextPayload("greeter", "1", List.of(), metadata))));
+            rig.deliver(Rig.answer(offer(new TextPayload("greeter", "1", List.of(), metadata))));
             assertThat(rig.nodes("greeter"))
                     .containsExactly(new Node("a", "10.0.0.5:6060", Map.of("protocol", "mucp")));
         }
@@ -117,12 +117,12 @@ class ResolverTest {
         var offer = Rig.other("greeter", "a", 6060);
         var records = new ArrayList<>(Rig.answer(offer).answers());
         records.set(2, new ResourceRecord.Host("there.", 120, InetAddress.ofLiteral("fd00::1")));
-        rig.tell(DnsMessage.announcement(records));
+        rig.deliver(DnsMessage.announcement(records));
         assertThat(rig.nodes("greeter").getFirst().address())
                 .isEqualTo("[fd00:0:0:0:0:0:0:1]:6060");
 
         records.add(new ResourceRecord.Host("there.", 120, InetAddress.ofLiteral("10.0.0.5")));
-        rig.tell(DnsMessage.announcement(records));
+        rig.deliver(DnsMessage.announcement(records));
         assertThat(rig.nodes("greeter").getFirst().address()).isEqualTo("10.0.0.5:6060");
     }
 
@@ -133,11 +133,11 @@ class ResolverTest {
         for (int left = 1; left < whole.size(); left++) {
             var records = new ArrayList<>(whole);
             records.remove(left);
-            rig.tell(DnsMessage.announcement(records));
+            rig.deliver(DnsMessage.announcement(records));
         }
-        rig.tell(Rig.answer(offer(new TextPayload("other", "1", List.of(), Map.of()))));
-        rig.tell(DnsMessage.announcement(withText(whole, List.of("78 9c"))));
-        rig.tell(DnsMessage.announcement(withText(whole, List.of())));
+        rig.deliver(Rig.answer(offer(new TextPayload("other", "1", List.of(), Map.of()))));
+        rig.deliver(DnsMessage.announcement(withText(whole, List.of("78 9c"))));
+        rig.deliver(DnsMessage.announcement(withText(whole, List.of())));
 
         assertThat(rig.nodes("greeter")).isEmpty();
         assertThat(rig.protocol.figures().get(1).value()).isEqualTo(3);
@@ -146,11 +146,11 @@ class ResolverTest {
     @Test
     void aNodeThatCrashedIsSuspectAndThenGone() {
         rig.follow("greeter");
-        rig.tell(Rig.answer(Rig.other("greeter", "a", 6060)));
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 6060)));
 
-        rig.pass(Duration.ofSeconds(6));
+        rig.advance(Duration.ofSeconds(6));
         assertThat(rig.nodes("greeter").getFirst().metadata()).containsEntry("status", "suspect");
-        rig.pass(CRASHED.minusSeconds(6));
+        rig.advance(CRASHED.minusSeconds(6));
 
         assertThat(rig.nodes("greeter")).isEmpty();
     }
@@ -161,12 +161,12 @@ class ResolverTest {
         watched.watches++;
         rig.follow("greeter");
         var offer = Rig.other("greeter", "a", 6060);
-        rig.tell(Rig.answer(offer));
+        rig.deliver(Rig.answer(offer));
         for (int i = 0; i < 100; i++) {
-            if (rig.pass(Duration.ofSeconds(1)).isEmpty()) {
+            if (rig.advance(Duration.ofSeconds(1)).isEmpty()) {
                 continue;
             }
-            rig.tell(Rig.answer(offer));
+            rig.deliver(Rig.answer(offer));
         }
         assertThat(rig.nodes("greeter")).containsExactly(node("a", "10.0.0.5:6060"));
     }
@@ -175,9 +175,9 @@ class ResolverTest {
     void aSuspectThatRespondsIsNoLongerOne() {
         rig.follow("greeter");
         var offer = Rig.other("greeter", "a", 6060);
-        rig.tell(Rig.answer(offer));
-        rig.pass(Duration.ofSeconds(6));
-        rig.tell(Rig.answer(offer));
+        rig.deliver(Rig.answer(offer));
+        rig.advance(Duration.ofSeconds(6));
+        rig.deliver(Rig.answer(offer));
 
         assertThat(rig.nodes("greeter")).containsExactly(node("a", "10.0.0.5:6060"));
     }
@@ -186,12 +186,12 @@ class ResolverTest {
     void anEndlessTtlKeepsNoNode() {
         rig.follow("greeter");
         var records = Rig.answer(Rig.other("greeter", "a", 6060)).answers();
-        rig.tell(
+        rig.deliver(
                 DnsMessage.announcement(
-                        records.stream().map(r -> lasting(r, 0xffffffffL)).toList()));
+                        records.stream().map(r -> withTtl(r, 0xffffffffL)).toList()));
         assertThat(rig.nodes("greeter")).hasSize(1);
 
-        rig.pass(CRASHED);
+        rig.advance(CRASHED);
 
         assertThat(rig.nodes("greeter")).isEmpty();
     }
@@ -200,32 +200,32 @@ class ResolverTest {
     void aNodeIsQueriedAtOnceAndBackAfterAForgedGoodbye() {
         rig.follow("greeter");
         var offer = Rig.other("greeter", "a", 6060);
-        rig.tell(Rig.answer(offer));
-        rig.pass(Duration.ofSeconds(2));
+        rig.deliver(Rig.answer(offer));
+        rig.advance(Duration.ofSeconds(2));
 
-        rig.tell(offer.goodbye());
+        rig.deliver(offer.goodbye());
         assertThat(rig.nodes("greeter")).isEmpty();
-        var asked = rig.pass(Duration.ZERO);
-        assertThat(asked).hasSize(2);
-        rig.tell(Rig.answer(offer));
+        var queries = rig.advance(Duration.ZERO);
+        assertThat(queries).hasSize(2);
+        rig.deliver(Rig.answer(offer));
         assertThat(rig.nodes("greeter")).hasSize(1);
 
         for (int i = 0; i < 1000; i++) {
-            rig.tell(offer.goodbye());
-            rig.tell(Rig.answer(offer));
+            rig.deliver(offer.goodbye());
+            rig.deliver(Rig.answer(offer));
         }
-        assertThat(rig.pass(Duration.ofMillis(3500)).size()).isLessThanOrEqualTo(8);
+        assertThat(rig.advance(Duration.ofMillis(3500)).size()).isLessThanOrEqualTo(8);
     }
 
     @Test
     void receivedMessagesCannotChangeLocalNodes() {
         var own = new Node("a", "http://10.0.0.7:6060", Map.of());
         rig.follow("greeter");
-        rig.tell(Rig.answer(Rig.other("greeter", "a", 6060)));
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 6060)));
         rig.announce(Service.of("greeter", List.of(own)));
-        rig.tell(Rig.answer(Rig.other("greeter", "a", 6060)));
-        rig.tell(Rig.other("greeter", "a", 6060).goodbye());
-        rig.pass(CRASHED);
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 6060)));
+        rig.deliver(Rig.other("greeter", "a", 6060).goodbye());
+        rig.advance(CRASHED);
 
         assertThat(rig.nodes("greeter")).containsExactly(own);
     }
@@ -234,7 +234,7 @@ class ResolverTest {
     void tenThousandForgedServicesCostNothing() {
         rig.follow("greeter");
         for (int i = 0; i < 10_000; i++) {
-            rig.tell(Rig.answer(Rig.other("forged" + i, "a", 6060)));
+            rig.deliver(Rig.answer(Rig.other("forged" + i, "a", 6060)));
         }
         assertThat(rig.view.list()).isEmpty();
         assertThat(nodesKnown()).isZero();
@@ -246,13 +246,13 @@ class ResolverTest {
         try (log) {
             rig.follow("greeter");
             for (int i = 0; i < 10_000; i++) {
-                rig.tell(Rig.other("greeter", "n" + i, 6060).announcement());
+                rig.deliver(Rig.other("greeter", "n" + i, 6060).announcement());
             }
         }
         assertThat(rig.nodes("greeter")).hasSize(RemoteNodes.NODES_MAX);
         assertThat(log.with("WARNING")).hasSize(1);
 
-        rig.pass(CRASHED);
+        rig.advance(CRASHED);
 
         assertThat(rig.nodes("greeter")).isEmpty();
         assertThat(nodesKnown()).isZero();
@@ -260,20 +260,20 @@ class ResolverTest {
 
     @Test
     void tenThousandForgedNamesOfServicesAreListedAndNoMore() {
-        rig.protocol.askForList(0);
+        rig.protocol.queryList(0);
         for (int i = 0; i < 10_050; i++) {
-            rig.tell(Rig.answer(NodeRecords.list("forged" + i, "micro.", "there.")));
+            rig.deliver(Rig.answer(NodeRecords.list("forged" + i, "micro.", "there.")));
         }
         assertThat(rig.protocol.listed().names()).hasSize(ServiceNames.NAMES_MAX);
 
-        rig.pass(Duration.ofSeconds(1));
-        rig.protocol.askForList(Duration.ofSeconds(1).toNanos());
+        rig.advance(Duration.ofSeconds(1));
+        rig.protocol.queryList(Duration.ofSeconds(1).toNanos());
         assertThat(rig.protocol.listed().names()).isEmpty();
     }
 
     @Test
     void theListOfARealProgramIsRead() {
-        rig.protocol.askForList(0);
+        rig.protocol.queryList(0);
         rig.receive(Recorded.packet("v5-list"));
         rig.receive(Recorded.packet("v1.18-list-2"));
         assertThat(rig.protocol.listed().names())
@@ -285,27 +285,27 @@ class ResolverTest {
         rig.follow("greeter");
         var offer = Rig.other("greeter", "a", 6060);
         for (int i = 0; i < 70; i++) {
-            rig.tell(Rig.answer(offer));
-            rig.pass(Duration.ofSeconds(1));
+            rig.deliver(Rig.answer(offer));
+            rig.advance(Duration.ofSeconds(1));
         }
         assertThat(rig.nodes("greeter")).isEmpty();
-        assertThat(rig.pass(Duration.ofMinutes(10))).isEmpty();
+        assertThat(rig.advance(Duration.ofMinutes(10))).isEmpty();
     }
 
     @Test
     void notMoreServicesAreFollowedThanTheLimitSays() {
         for (int i = 0; i < RemoteNodes.SERVICES_MAX + 10; i++) {
             rig.follow("service" + i);
-            rig.tell(Rig.answer(Rig.other("service" + i, "a", 6060)));
+            rig.deliver(Rig.answer(Rig.other("service" + i, "a", 6060)));
         }
         assertThat(nodesKnown()).isEqualTo(RemoteNodes.SERVICES_MAX);
     }
 
     @Test
-    void dotsInNamesPartLabelsAndAreJoinedAgain() {
+    void namesWithDotsRoundTrip() {
         rig.follow("go.micro.greeter");
         rig.follow("greeter");
-        rig.tell(Rig.answer(Rig.other("go.micro.greeter", "10.0.0.5:6060", 6060)));
+        rig.deliver(Rig.answer(Rig.other("go.micro.greeter", "10.0.0.5:6060", 6060)));
 
         assertThat(rig.nodes("greeter")).isEmpty();
         assertThat(rig.nodes("go.micro.greeter"))
@@ -319,7 +319,7 @@ class ResolverTest {
         rig.receive("GET / HTTP/1.1\r\n\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         assertThat(rig.protocol.figures().get(0).value()).isEqualTo(2);
         assertThat(rig.protocol.figures().get(1).value()).isEqualTo(2);
-        assertThat(DnsReader.read(Recorded.packet("v5-answer")).isTelling()).isTrue();
+        assertThat(DnsReader.read(Recorded.packet("v5-answer")).isResponse()).isTrue();
     }
 
     private double nodesKnown() {
@@ -347,7 +347,7 @@ class ResolverTest {
         return changed;
     }
 
-    private static ResourceRecord lasting(ResourceRecord entry, long ttl) {
+    private static ResourceRecord withTtl(ResourceRecord entry, long ttl) {
         return switch (entry) {
             case ResourceRecord.Pointer p -> new ResourceRecord.Pointer(p.name(), ttl, p.target());
             case ResourceRecord.Place p ->

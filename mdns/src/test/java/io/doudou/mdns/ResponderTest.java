@@ -33,7 +33,7 @@ class ResponderTest {
     void aQuestionIsAnsweredWithEverythingAndTheQuestionItself() {
         rig.announce(greeter("a", "http://10.0.0.7:6060/api"));
 
-        var answer = rig.ask("greeter.micro.").getFirst();
+        var answer = rig.query("greeter.micro.").getFirst();
 
         assertThat(answer.id()).isZero();
         assertThat(answer.flags()).isEqualTo(0x8400);
@@ -51,7 +51,7 @@ class ResponderTest {
     void theResponseHasTheFieldsThatGoMicroNeeds() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
 
-        var text = (ResourceRecord.Text) rig.ask("greeter.local.").getFirst().answers().get(3);
+        var text = (ResourceRecord.Text) rig.query("greeter.local.").getFirst().answers().get(3);
         var payload = TextPayload.read(text.pieces());
 
         assertThat(payload.service()).isEqualTo("greeter");
@@ -70,7 +70,7 @@ class ResponderTest {
         var node = new Node("a", "10.0.0.7:6060", Map.of("protocol", "grpc", "server", "grpc"));
         rig.announce(new Service("greeter", "2", Map.of(), List.of(), List.of(node)));
 
-        var text = (ResourceRecord.Text) rig.ask("greeter.micro.").getFirst().answers().get(3);
+        var text = (ResourceRecord.Text) rig.query("greeter.micro.").getFirst().answers().get(3);
 
         assertThat(TextPayload.read(text.pieces()).metadata())
                 .containsEntry("protocol", "grpc")
@@ -83,17 +83,19 @@ class ResponderTest {
         rig.announce(greeter("a", "10.0.0.7:6060"));
         rig.announce(greeter("b", "10.0.0.7:6061"));
 
-        assertThat(rig.ask("greeter.micro.")).hasSize(2).allMatch(one -> one.answers().size() == 4);
-        assertThat(rig.ask("GREETER.micro.")).hasSize(2);
-        assertThat(rig.ask("greeter.elsewhere.")).isEmpty();
-        assertThat(rig.ask("other.micro.")).isEmpty();
+        assertThat(rig.query("greeter.micro."))
+                .hasSize(2)
+                .allMatch(one -> one.answers().size() == 4);
+        assertThat(rig.query("GREETER.micro.")).hasSize(2);
+        assertThat(rig.query("greeter.elsewhere.")).isEmpty();
+        assertThat(rig.query("other.micro.")).isEmpty();
     }
 
     @Test
     void anInstanceIsAnsweredWithoutAPointer() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
 
-        var answers = rig.ask("a.greeter.micro.", RecordType.ANY);
+        var answers = rig.query("a.greeter.micro.", RecordType.ANY);
 
         assertThat(answers).hasSize(1);
         assertThat(answers.getFirst().answers()).hasSize(3);
@@ -104,7 +106,7 @@ class ResponderTest {
         rig.announce(greeter("a", "10.0.0.7:6060"));
         rig.announce(greeter("b", "10.0.0.7:6061"));
 
-        var answers = rig.ask("_services.micro.");
+        var answers = rig.query("_services.micro.");
 
         assertThat(answers).hasSize(1);
         assertThat(answers.getFirst().answers())
@@ -121,7 +123,7 @@ class ResponderTest {
     void allServicesAreEnumerated() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
 
-        assertThat(rig.ask("_services._dns-sd._udp.local.").getFirst().answers())
+        assertThat(rig.query("_services._dns-sd._udp.local.").getFirst().answers())
                 .extracting(answer -> ((ResourceRecord.Pointer) answer).target())
                 .containsExactly("_services.local.", "greeter.local.");
     }
@@ -130,7 +132,7 @@ class ResponderTest {
     void aNewNodeIsProbedForAndAnnouncedThreeTimesInTheFirstDomain() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
 
-        var sent = rig.pass(Duration.ofSeconds(30));
+        var sent = rig.advance(Duration.ofSeconds(30));
 
         assertThat(sent).hasSize(6);
         assertThat(sent.subList(0, 3))
@@ -146,19 +148,19 @@ class ResponderTest {
         assertThat(first).isLessThan(Duration.ofMillis(750));
         assertThat(sent.get(4).at().minus(first)).isEqualTo(Duration.ofSeconds(1));
         assertThat(sent.get(5).at().minus(first)).isEqualTo(Duration.ofSeconds(3));
-        assertThat(rig.pass(Duration.ofMinutes(1))).hasSize(1);
+        assertThat(rig.advance(Duration.ofMinutes(1))).hasSize(1);
     }
 
     @Test
     void onlyAChangedNodeIsAnnouncedAgain() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
-        rig.pass(Duration.ofSeconds(10));
+        rig.advance(Duration.ofSeconds(10));
 
         rig.announce(greeter("a", "10.0.0.7:6060"));
-        assertThat(rig.pass(Duration.ofSeconds(10))).isEmpty();
+        assertThat(rig.advance(Duration.ofSeconds(10))).isEmpty();
         rig.announce(greeter("a", "10.0.0.7:7070"));
-        assertThat(rig.pass(Duration.ofSeconds(10))).hasSize(6);
-        assertThat(rig.ask("greeter.micro.")).hasSize(1);
+        assertThat(rig.advance(Duration.ofSeconds(10))).hasSize(6);
+        assertThat(rig.query("greeter.micro.")).hasSize(1);
     }
 
     @Test
@@ -173,8 +175,8 @@ class ResponderTest {
                 .allMatch(one -> one.message().flags() == 0x8000)
                 .allMatch(one -> one.message().answers().stream().allMatch(r -> r.ttl() == 0))
                 .allMatch(one -> one.message().answers().size() == 3);
-        assertThat(rig.ask("greeter.micro.")).isEmpty();
-        assertThat(rig.ask("_services.micro.")).isEmpty();
+        assertThat(rig.query("greeter.micro.")).isEmpty();
+        assertThat(rig.query("_services.micro.")).isEmpty();
         assertThat(rig.protocol.remove(service)).isEmpty();
     }
 
@@ -192,7 +194,7 @@ class ResponderTest {
     @Test
     void probesAndBrokenQueriesAreNotAnswered() {
         rig.announce(greeter("a", "10.0.0.7:6060"));
-        var probe = rig.pass(Duration.ZERO).getFirst().message();
+        var probe = rig.advance(Duration.ZERO).getFirst().message();
 
         assertThat(rig.receive(DnsWriter.write(probe))).isEmpty();
         var question = List.of(Question.of("greeter.micro.", RecordType.PTR));
@@ -212,7 +214,7 @@ class ResponderTest {
         var node = new Node("a", "10.0.0.7:6060", Map.of());
         rig.announce(new Service("greeter", "1", Map.of(), endpoints, List.of(node)));
 
-        var answer = rig.ask("greeter.micro.").getFirst();
+        var answer = rig.query("greeter.micro.").getFirst();
 
         assertThat(DnsWriter.write(answer).length).isLessThan(9000);
         var text = (ResourceRecord.Text) answer.answers().get(3);

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 /** The mDNS protocol without a network and with a clock that the test moves. */
 final class Rig {
 
-    static final InetSocketAddress ASKER = new InetSocketAddress("127.0.0.1", 40_000);
+    static final InetSocketAddress QUERIER = new InetSocketAddress("127.0.0.1", 40_000);
 
     final Registry view = Registry.inMemory();
     final MdnsProtocol protocol;
@@ -34,25 +34,25 @@ final class Rig {
     /** Announces a node here. */
     void announce(Service service) {
         for (var node : service.nodes()) {
-            var place = Place.of(node.address(), node.id());
+            var place = NodeSocketAddress.of(node.address(), node.id());
             protocol.add(service, Publication.of(service, node, place), now);
         }
     }
 
     /** Receives a query, and returns the responses. */
-    List<DnsMessage> ask(String name, int type) {
+    List<DnsMessage> query(String name, int type) {
         return receive(DnsWriter.write(DnsMessage.query(Question.of(name, type))));
     }
 
-    List<DnsMessage> ask(String name) {
-        return ask(name, RecordType.PTR);
+    List<DnsMessage> query(String name) {
+        return query(name, RecordType.PTR);
     }
 
     List<DnsMessage> receive(byte[] packet) {
-        return messages(protocol.receive(packet, ASKER, now));
+        return messages(protocol.receive(packet, QUERIER, now));
     }
 
-    void tell(DnsMessage message) {
+    void deliver(DnsMessage message) {
         receive(DnsWriter.write(message));
     }
 
@@ -60,11 +60,11 @@ final class Rig {
     List<DnsMessage> follow(String name) {
         var service = protocol.follow(name, now);
         service.isSearched = true;
-        return messages(protocol.ask(service, now));
+        return messages(protocol.query(service, now));
     }
 
     /** Advances the clock in steps; returns the messages sent meanwhile, with their times. */
-    List<Sent> pass(Duration time) {
+    List<Sent> advance(Duration time) {
         var sent = new ArrayList<Sent>();
         long end = now + time.toNanos();
         while (true) {

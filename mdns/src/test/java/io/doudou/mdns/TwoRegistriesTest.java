@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 class TwoRegistriesTest {
 
     /** A look-up still ends soon after the first response, however late that comes. */
-    private static final Settings PATIENT =
+    private static final Settings LONG_WAIT =
             Settings.none().with(MdnsOptions.WAIT, Duration.ofSeconds(10));
 
     private OwnNetwork network;
@@ -40,7 +40,7 @@ class TwoRegistriesTest {
     @BeforeEach
     void open() throws Exception {
         network = OwnNetwork.open();
-        here = network.registry(PATIENT);
+        here = network.registry(LONG_WAIT);
         there = network.registry(Settings.none());
     }
 
@@ -82,22 +82,22 @@ class TwoRegistriesTest {
         long began = System.nanoTime();
         assertThat(here.lookup("greeter")).hasSize(1);
         assertThat(Duration.ofNanos(System.nanoTime() - began))
-                .isLessThan(PATIENT.get(MdnsOptions.WAIT));
+                .isLessThan(LONG_WAIT.get(MdnsOptions.WAIT));
     }
 
     /** The wanted node is announced only after the first one has responded. */
     @Test
     void aLookUpOfParticularNodesWaitsBeyondTheFirstResponse() throws Exception {
         there.register(greeter(node("a", "127.0.0.1:6060")));
-        var isFirstHeard = new CountDownLatch(1);
-        try (var client = network.registry(PATIENT)) {
+        var firstReceived = new CountDownLatch(1);
+        try (var client = network.registry(LONG_WAIT)) {
             Predicate<List<Service>> hasB =
                     versions -> {
-                        isFirstHeard.countDown();
+                        firstReceived.countDown();
                         return ids(versions).contains("b");
                     };
             var found = CompletableFuture.supplyAsync(() -> client.lookup("greeter", hasB));
-            isFirstHeard.await();
+            firstReceived.await();
             here.register(greeter(node("b", "127.0.0.1:6061")));
             assertThat(ids(found.get())).containsExactlyInAnyOrder("a", "b");
         }
@@ -115,7 +115,7 @@ class TwoRegistriesTest {
     }
 
     @Test
-    void aWatchHearsANodeComeAndSayGoodbye() throws Exception {
+    void aWatchSeesANodeRegisterAndDeregister() throws Exception {
         try (var watch = there.watch("greeter")) {
             assertThat(watch.next()).contains(List.of());
             here.register(greeter(node("a", "127.0.0.1:6060")));

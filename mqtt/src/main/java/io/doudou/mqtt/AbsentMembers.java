@@ -24,13 +24,13 @@ final class AbsentMembers implements MqttConnection.Listener {
     private static final Logger LOG = System.getLogger(AbsentMembers.class.getName());
 
     /** The longest wait; killed members never reconnect. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private final Ticker ticker;
     private final String endMark;
     private final List<String> filters;
     private final Set<String> absent = new HashSet<>();
-    private boolean areKnown;
+    private boolean isListComplete;
     private long endNanos;
     private volatile boolean isWaiting;
 
@@ -47,7 +47,7 @@ final class AbsentMembers implements MqttConnection.Listener {
 
     /** Finds the absent members, on a connection that was just opened. */
     void begin(MqttConnection connection) {
-        forget();
+        reset();
         try {
             connection.subscribe(filters);
             connection.publish(endMark, MessageEncoding.write(SessionSubscription.END));
@@ -57,10 +57,10 @@ final class AbsentMembers implements MqttConnection.Listener {
         }
     }
 
-    private synchronized void forget() {
-        areKnown = false;
+    private synchronized void reset() {
+        isListComplete = false;
         absent.clear();
-        endNanos = ticker.nanos() + PATIENCE.toNanos();
+        endNanos = ticker.nanos() + RECONNECT_TIMEOUT.toNanos();
     }
 
     /**
@@ -78,27 +78,27 @@ final class AbsentMembers implements MqttConnection.Listener {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while queue members were reconnecting", stopped);
         }
-        if (isFirst()) {
+        if (endWaiting()) {
             connection.startUnsubscribing(filters);
         }
     }
 
     private synchronized void awaitAll() throws InterruptedException {
-        while (isWaiting && !(areKnown && absent.isEmpty())) {
+        while (isWaiting && !(isListComplete && absent.isEmpty())) {
             var left = Duration.ofNanos(endNanos - ticker.nanos());
             if (!left.isPositive()) {
                 return;
             }
-            var patience = CallScope.current().remaining(ticker, left);
-            if (!patience.isPositive()) {
+            var timeout = CallScope.current().remaining(ticker, left);
+            if (!timeout.isPositive()) {
                 throw new Unreachable("MQTT is back, but queue members are still reconnecting");
             }
-            TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
+            TimeUnit.NANOSECONDS.timedWait(this, timeout.toNanos());
         }
     }
 
     /** Ends the wait for all publishers; true only for the first caller. */
-    private synchronized boolean isFirst() {
+    private synchronized boolean endWaiting() {
         var wasWaiting = isWaiting;
         isWaiting = false;
         notifyAll();
@@ -108,7 +108,7 @@ final class AbsentMembers implements MqttConnection.Listener {
     @Override
     public synchronized void arrived(String topic, MqttMessage message) {
         if (topic.equals(endMark)) {
-            areKnown = true;
+            isListComplete = true;
         } else if (message.getPayload().length == 0) {
             absent.remove(topic);
         } else {

@@ -34,10 +34,10 @@ final class LostMembers implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LostMembers.class.getName());
 
     /** How long a member may take to reconnect. */
-    private static final Duration RETURN = Duration.ofSeconds(2);
+    private static final Duration RECONNECT_GRACE = Duration.ofSeconds(2);
 
     /** The timeout for the next message of a resumed session. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The most unacknowledged messages of a resumed session. */
     private static final int WAITING_MAX = 10;
@@ -45,67 +45,67 @@ final class LostMembers implements AutoCloseable {
     private final MqttBroker broker;
     private final Settings settings;
     private final QueueTopics queue;
-    private final String own;
+    private final String ownId;
     private final Ticker ticker;
-    private final Worker continuing;
+    private final Worker requeuing;
     private final Set<String> lost = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<String> next = new LinkedBlockingQueue<>();
 
     /**
      * Creates the instance for one member.
      *
-     * @param own that member's session id
+     * @param ownId that member's session id
      */
     LostMembers(
             MqttBroker broker,
             Settings settings,
             QueueTopics queue,
-            String own,
+            String ownId,
             Ticker ticker,
             Workers workers) {
         this.broker = broker;
         this.settings = settings;
         this.queue = queue;
-        this.own = own;
+        this.ownId = ownId;
         this.ticker = ticker;
-        this.continuing = workers.create("mqtt-lost-members-" + queue.topic(), this::passOn);
+        this.requeuing = workers.create("mqtt-lost-members-" + queue.topic(), this::requeue);
     }
 
     void start() {
-        continuing.start();
+        requeuing.start();
     }
 
     /** Resets the state: on a new connection, all last wills arrive again. */
-    void forget() {
+    void reset() {
         lost.clear();
         next.clear();
     }
 
     /** Handles a last will (an empty one: the member is back); false for any other message. */
-    boolean isRead(String topic, MqttMessage message) {
-        if (!topic.startsWith(queue.lost(""))) {
+    boolean tryHandleWill(String topic, MqttMessage message) {
+        if (!topic.startsWith(queue.willTopic(""))) {
             return false;
         }
-        var id = topic.substring(queue.lost("").length());
+        var id = topic.substring(queue.willTopic("").length());
         if (message.getPayload().length == 0) {
             lost.remove(id);
-        } else if (!id.equals(own) && lost.add(id)) {
+        } else if (!id.equals(ownId) && lost.add(id)) {
             next.add(id);
         }
         return true;
     }
 
-    private void passOn() throws InterruptedException {
+    private void requeue() throws InterruptedException {
         var id = next.take();
-        ticker.sleep(RETURN);
+        ticker.sleep(RECONNECT_GRACE);
         if (!lost.remove(id)) {
             return;
         }
         try {
-            new Continued(id).passOn();
-            continuing.recovered();
-        } catch (ServiceException | IllegalArgumentException away) {
-            continuing.hindered(String.valueOf(away.getMessage()));
+            new ResumedSession(id).requeue();
+            requeuing.recovered();
+        } catch (ServiceException | IllegalArgumentException failure) {
+            requeuing.hindered(String.valueOf(failure.getMessage()));
             if (lost.add(id)) {
                 next.add(id);
             }
@@ -114,24 +114,24 @@ final class LostMembers implements AutoCloseable {
 
     @Override
     public void close() {
-        continuing.close();
+        requeuing.close();
     }
 
     private record Arrival(String topic, MqttMessage message) {}
 
     /** The resumed session of a lost member. */
-    private final class Continued implements MqttConnection.Listener {
+    private final class ResumedSession implements MqttConnection.Listener {
 
         private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
         private final String endMark;
         private final MqttConnection connection;
 
-        Continued(String id) {
+        ResumedSession(String id) {
             endMark = SessionSubscription.endMark(id);
             var session = settings.get(MqttOptions.SESSION);
             connection =
                     new MqttConnection(
-                            settings, id, session, queue.lost(id), WAITING_MAX, this, ticker);
+                            settings, id, session, queue.willTopic(id), WAITING_MAX, this, ticker);
         }
 
         @Override
@@ -146,23 +146,23 @@ final class LostMembers implements AutoCloseable {
         }
 
         /** Republishes the session's messages. After a failure, the session is lost again. */
-        void passOn() throws InterruptedException {
+        void requeue() throws InterruptedException {
             var isFinished = false;
             try {
                 connection.open();
-                connection.found();
+                connection.clearWill();
                 connection.unsubscribe(queue.filters());
                 connection.subscribe(List.of(endMark));
                 broker.send(endMark, SessionSubscription.END);
-                isFinished = areTaken();
+                isFinished = requeueAll();
             } finally {
                 connection.close(isFinished);
             }
         }
 
-        private boolean areTaken() throws InterruptedException {
+        private boolean requeueAll() throws InterruptedException {
             for (int count = 0; ; count++) {
-                var next = arrivals.poll(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+                var next = arrivals.poll(MESSAGE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
                 if (next == null || next.topic.isEmpty()) {
                     return false;
                 }
@@ -170,20 +170,20 @@ final class LostMembers implements AutoCloseable {
                     LOG.log(Level.INFO, "{0}: {1} messages were requeued", queue.topic(), count);
                     return true;
                 }
-                if (isMessage(next.topic) && !isTaken(next.message)) {
+                if (isMessage(next.topic) && !tryRequeue(next.message)) {
                     return false;
                 }
                 connection.acknowledge(next.message);
             }
         }
 
-        private boolean isTaken(MqttMessage message) {
+        private boolean tryRequeue(MqttMessage message) {
             var read = SessionSubscription.read(queue.topic(), message);
-            return read.isEmpty() || broker.send(queue.passedOn(), read.get());
+            return read.isEmpty() || broker.send(queue.requeueTopic(), read.get());
         }
 
         private boolean isMessage(String topic) {
-            return !topic.equals(endMark) && !topic.startsWith(queue.lost(""));
+            return !topic.equals(endMark) && !topic.startsWith(queue.willTopic(""));
         }
     }
 }

@@ -27,16 +27,16 @@ final class MessageEncoding {
      * @throws IllegalArgumentException when MQTT cannot carry a header
      */
     static MqttMessage write(Message message) {
-        var fields = new ArrayList<UserProperty>();
+        var userProperties = new ArrayList<UserProperty>();
         message.header()
                 .forEach(
                         (name, value) -> {
                             requireText("the name of a header", name);
                             requireText("the header " + name, value);
-                            fields.add(new UserProperty(name, value));
+                            userProperties.add(new UserProperty(name, value));
                         });
         var properties = new MqttProperties();
-        properties.setUserProperties(fields);
+        properties.setUserProperties(userProperties);
         message.header(Message.CONTENT_TYPE).ifPresent(properties::setContentType);
         return new MqttMessage(message.body(), QOS, false, properties);
     }
@@ -77,18 +77,19 @@ final class MessageEncoding {
      * @throws IllegalArgumentException when it exceeds the limits of a message
      */
     static Message read(MqttMessage message) {
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         var properties = message.getProperties();
         if (properties != null) {
             if (properties.getContentType() != null) {
-                fields.put(Message.CONTENT_TYPE, Message.clean(properties.getContentType()));
+                headers.put(Message.CONTENT_TYPE, Message.clean(properties.getContentType()));
             }
-            for (var field : properties.getUserProperties()) {
-                if (!field.getKey().isBlank()) {
-                    fields.put(Message.clean(field.getKey()), Message.clean(field.getValue()));
+            for (var property : properties.getUserProperties()) {
+                if (!property.getKey().isBlank()) {
+                    headers.put(
+                            Message.clean(property.getKey()), Message.clean(property.getValue()));
                 }
             }
         }
-        return Message.of(fields, message.getPayload());
+        return Message.of(headers, message.getPayload());
     }
 }

@@ -76,12 +76,12 @@ public final class MqttBroker implements Broker {
 
     @Override
     public void publish(String topic, Message message) {
-        requirePlain(topic);
+        requireValidTopic(topic);
         var call = CallScope.current();
         send(topic, message.sentIn(call), call);
     }
 
-    private void requirePlain(String topic) {
+    private void requireValidTopic(String topic) {
         subscriptions.requireOpen(topic);
         if (topic.chars().anyMatch(c -> c == '+' || c == '#' || c == 0)) {
             throw new IllegalArgumentException(
@@ -103,15 +103,15 @@ public final class MqttBroker implements Broker {
     }
 
     private void awaitConnection(CallScope call) {
-        var patience = call.remaining(ticker).map(Duration::toMillis).orElse(Long.MAX_VALUE);
+        var timeoutMillis = call.remaining(ticker).map(Duration::toMillis).orElse(Long.MAX_VALUE);
         try {
-            connecting().get(patience, TimeUnit.MILLISECONDS);
+            connecting().get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException why
-                    ? why
+            throw failed.getCause() instanceof RuntimeException cause
+                    ? cause
                     : new IllegalStateException(failed);
         } catch (TimeoutException late) {
-            throw publishing.late("connect", patience);
+            throw publishing.timedOut("connect", timeoutMillis);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while connecting to MQTT", stopped);
@@ -140,7 +140,7 @@ public final class MqttBroker implements Broker {
 
     @Override
     public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-        requirePlain(topic);
+        requireValidTopic(topic);
         var subscription =
                 new SessionSubscription(
                         this, settings, newId(), topic, receiver, terms, office, ticker, workers);

@@ -48,7 +48,7 @@ final class MqttConnection implements AutoCloseable {
     private final String id;
     private final MqttConnectionOptions options;
     private final String address;
-    private final String lost;
+    private final String willTopic;
     private final long timeoutMillis;
     private final Listener listener;
     private final Ticker ticker;
@@ -70,14 +70,14 @@ final class MqttConnection implements AutoCloseable {
      *
      * @param id the session id
      * @param session how long the server keeps the session after a disconnect; zero: not at all
-     * @param lost the topic of the last will, which marks the session as lost; empty: no will
+     * @param willTopic the topic of the last will, which marks the session as lost; empty: no will
      * @param waitingMax the most unacknowledged incoming messages
      */
     MqttConnection(
             Settings settings,
             String id,
             Duration session,
-            String lost,
+            String willTopic,
             int waitingMax,
             Listener listener,
             Ticker ticker) {
@@ -95,11 +95,11 @@ final class MqttConnection implements AutoCloseable {
         options.setCleanStart(session.isZero());
         options.setSessionExpiryInterval(session.toSeconds());
         options.setReceiveMaximum(Math.min(waitingMax, 65_535));
-        this.lost = lost;
-        if (!lost.isEmpty()) {
+        this.willTopic = willTopic;
+        if (!willTopic.isEmpty()) {
             var properties = new MqttProperties();
             properties.setMessageExpiryInterval(session.toSeconds());
-            options.setWill(lost, retained(id));
+            options.setWill(willTopic, retained(id));
             options.setWillMessageProperties(properties);
         }
         this.id = id;
@@ -178,7 +178,7 @@ final class MqttConnection implements AutoCloseable {
         }
 
         @Override
-        public void connectComplete(boolean isAgain, String server) {
+        public void connectComplete(boolean isReconnect, String server) {
             // The thread that connects waits for this itself.
         }
 
@@ -205,14 +205,14 @@ final class MqttConnection implements AutoCloseable {
     }
 
     /** Sets the most unacknowledged incoming messages, from the next connection on. */
-    void expect(int waitingMax) {
+    void setReceiveMaximum(int waitingMax) {
         options.setReceiveMaximum(waitingMax);
     }
 
     /** Clears the retained last will that marks this session as lost. */
-    void found() {
-        if (!lost.isEmpty()) {
-            publish(lost, retained(""));
+    void clearWill() {
+        if (!willTopic.isEmpty()) {
+            publish(willTopic, retained(""));
         }
     }
 
@@ -255,7 +255,7 @@ final class MqttConnection implements AutoCloseable {
 
     /** Publishes a message, waiting no longer than the deadline of the call. */
     boolean publish(String topic, MqttMessage message, CallScope call) {
-        awaitTurn(topic, call);
+        acquirePublishPermit(topic, call);
         try {
             var reply = run("publish to " + topic, () -> client.publish(topic, message), call);
             var codes = reply.getReasonCodes();
@@ -269,11 +269,11 @@ final class MqttConnection implements AutoCloseable {
         }
     }
 
-    private void awaitTurn(String topic, CallScope call) {
-        var patience = patienceMillis(call);
+    private void acquirePublishPermit(String topic, CallScope call) {
+        var waitMillis = waitMillis(call);
         try {
-            if (!publishing.tryAcquire(patience, TimeUnit.MILLISECONDS)) {
-                throw late("publish to " + topic, patience);
+            if (!publishing.tryAcquire(waitMillis, TimeUnit.MILLISECONDS)) {
+                throw timedOut("publish to " + topic, waitMillis);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -282,22 +282,22 @@ final class MqttConnection implements AutoCloseable {
     }
 
     /** At least 1, because the library takes 0 for no limit. */
-    private long patienceMillis(CallScope call) {
+    private long waitMillis(CallScope call) {
         return Math.max(1, call.remaining(ticker, Duration.ofMillis(timeoutMillis)).toMillis());
     }
 
     /** The exception for a request that could not be sent in time. */
-    Unreachable late(String what, long patienceMillis) {
+    Unreachable timedOut(String action, long waitMillis) {
         return new Unreachable(
                 "cannot %s: MQTT at %s did not respond within %d ms"
-                        .formatted(what, address, patienceMillis));
+                        .formatted(action, address, waitMillis));
     }
 
     /** Acknowledges a message. If the connection was lost, the server sends it again. */
     void acknowledge(MqttMessage message) {
         try {
             client.messageArrivedComplete(message.getId(), message.getQos());
-        } catch (MqttException cut) {
+        } catch (MqttException disconnected) {
             listener.lost();
         }
     }
@@ -306,48 +306,48 @@ final class MqttConnection implements AutoCloseable {
         IMqttToken send() throws MqttException;
     }
 
-    private IMqttToken run(String what, Request request) {
-        return run(what, request, CallScope.NONE);
+    private IMqttToken run(String action, Request request) {
+        return run(action, request, CallScope.NONE);
     }
 
-    private IMqttToken run(String what, Request request, CallScope call) {
-        var token = send(what, request, call);
+    private IMqttToken run(String action, Request request, CallScope call) {
+        var token = send(action, request, call);
         try {
-            token.waitForCompletion(patienceMillis(call));
+            token.waitForCompletion(waitMillis(call));
             return token;
         } catch (MqttException failure) {
-            throw failure(what, failure, what.startsWith("publish"));
+            throw failure(action, failure, action.startsWith("publish"));
         }
     }
 
     /** Retries at the in-flight limit: the library frees a slot just after an acknowledgement. */
-    private IMqttToken send(String what, Request request, CallScope call) {
-        var end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis(call));
+    private IMqttToken send(String action, Request request, CallScope call) {
+        var end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(waitMillis(call));
         while (true) {
             try {
                 return request.send();
             } catch (MqttException unsent) {
                 var isFull = unsent.getReasonCode() == MqttClientException.REASON_CODE_MAX_INFLIGHT;
                 if (!isFull || ticker.nanos() - end >= 0) {
-                    throw failure(what, unsent, false);
+                    throw failure(action, unsent, false);
                 }
             }
             try {
                 ticker.sleep(Duration.ofMillis(1));
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new Cancelled("interrupted: " + what, stopped);
+                throw new Cancelled("interrupted: " + action, stopped);
             }
         }
     }
 
-    private RuntimeException failure(String what, MqttException failure, boolean isSent) {
+    private RuntimeException failure(String action, MqttException failure, boolean isSent) {
         var reason = String.valueOf(failure.getMessage());
         return switch (failure.getReasonCode()) {
             case MqttReturnCode.RETURN_CODE_BAD_USERNAME_OR_PASSWORD,
                     MqttReturnCode.RETURN_CODE_NOT_AUTHORIZED ->
-                    refusal(what, reason);
-            default -> away(what, failure, isSent);
+                    refusal(action, reason);
+            default -> connectionFailure(action, failure, isSent);
         };
     }
 
@@ -356,7 +356,7 @@ final class MqttConnection implements AutoCloseable {
      * code</a> (section 2.4) to an exception. Codes about the request or the user are permanent,
      * the others transient.
      */
-    private RuntimeException refused(String what, int code) {
+    private RuntimeException refused(String action, int code) {
         return switch (code) {
             case MqttReturnCode.RETURN_CODE_NOT_AUTHORIZED,
                     MqttReturnCode.RETURN_CODE_TOPIC_FILTER_NOT_VALID,
@@ -365,11 +365,11 @@ final class MqttConnection implements AutoCloseable {
                     MqttReturnCode.RETURN_CODE_PAYLOAD_FORMAT_INVALID,
                     MqttReturnCode.RETURN_CODE_SHARED_SUB_NOT_SUPPORTED,
                     MqttReturnCode.RETURN_CODE_WILDCARD_SUB_NOT_SUPPORTED ->
-                    refusal(what, "reason " + code);
+                    refusal(action, "reason " + code);
             default ->
                     new Unreachable(
                             "MQTT at %s cannot %s now: reason %d%s"
-                                    .formatted(address, what, code, quota(code)));
+                                    .formatted(address, action, code, quota(code)));
         };
     }
 
@@ -377,21 +377,23 @@ final class MqttConnection implements AutoCloseable {
         return code == MqttReturnCode.RETURN_CODE_QUOTA_EXCEEDED ? ", a quota is exceeded" : "";
     }
 
-    private IllegalArgumentException refusal(String what, String reason) {
+    private IllegalArgumentException refusal(String action, String reason) {
         return new IllegalArgumentException(
                 "MQTT at %s refuses to %s: %s; see %s and %s"
                         .formatted(
                                 address,
-                                what,
+                                action,
                                 reason,
                                 MqttOptions.USER.key(),
                                 MqttOptions.PASSWORD.key()));
     }
 
-    private ServiceException away(String what, MqttException failure, boolean isSent) {
+    private ServiceException connectionFailure(
+            String action, MqttException failure, boolean isSent) {
         var cause = failure.getCause() == null ? failure : failure.getCause();
         var message =
-                "cannot %s: MQTT at %s: %s%s".formatted(what, address, cause, hint(failure, cause));
+                "cannot %s: MQTT at %s: %s%s"
+                        .formatted(action, address, cause, hint(failure, cause));
         return isSent ? new Unknown(message, failure) : new Unreachable(message, failure);
     }
 
@@ -405,7 +407,7 @@ final class MqttConnection implements AutoCloseable {
     }
 
     /** Ends a connection that may be half open: its session continues on the next one. */
-    synchronized void cut() {
+    synchronized void abort() {
         var last = client;
         client = create();
         try {
@@ -428,17 +430,18 @@ final class MqttConnection implements AutoCloseable {
      * @param isFinished whether its session ends, too; otherwise it counts as lost
      */
     void close(boolean isFinished) {
-        var now = new MqttProperties();
+        var properties = new MqttProperties();
         var reason = MqttReturnCode.RETURN_CODE_DISCONNECT_WITH_WILL_MESSAGE;
         if (isFinished) {
-            now.setSessionExpiryInterval(0L);
+            properties.setSessionExpiryInterval(0L);
             reason = MqttReturnCode.RETURN_CODE_SUCCESS;
         }
         try {
             if (client.isConnected()) {
-                client.disconnect(0, null, null, reason, now).waitForCompletion(timeoutMillis);
+                client.disconnect(0, null, null, reason, properties)
+                        .waitForCompletion(timeoutMillis);
             }
-        } catch (MqttException cut) {
+        } catch (MqttException disconnected) {
             // The server ends the session by itself.
         }
         release(client);

@@ -28,18 +28,18 @@ record QueueTopics(String group, String topic) {
     }
 
     /** The topic to which a closing member republishes its unprocessed messages. */
-    String passedOn() {
+    String requeueTopic() {
         return "doudou/queue/" + group + "/" + topic;
     }
 
     /** The topic filters that each member subscribes to. */
     List<String> filters() {
         var share = "$share/" + group + "/";
-        return List.of(share + topic, share + passedOn(), lost("+"));
+        return List.of(share + topic, share + requeueTopic(), willTopic("+"));
     }
 
     /** The topic of a session's last will, which is retained while its member is lost. */
-    String lost(String id) {
+    String willTopic(String id) {
         return LOST + group + "/" + topic + "/" + id;
     }
 }

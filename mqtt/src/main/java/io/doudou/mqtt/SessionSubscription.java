@@ -45,10 +45,10 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     static final Message END = Message.of("");
 
     /** The prefetch limit: the most unacknowledged messages. */
-    private static final int AHEAD_MAX = 256;
+    private static final int PREFETCH_MAX = 256;
 
     /** The pause after an overflow, in which other subscriptions can release memory. */
-    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration OVERFLOW_PAUSE = Duration.ofMillis(100);
 
     private static final Message BEGIN = Message.of("begin");
 
@@ -58,20 +58,20 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private final MqttConnection connection;
     private final Ticker ticker;
     private final KeptMessages dispatcher;
-    private final KeptMessages last;
+    private final KeptMessages fallbackDispatcher;
     private final Worker receiving;
     private final Worker connecting;
     private final Reception reception;
 
     private final String endMark;
-    private final String passedOn;
+    private final String requeueTopic;
     private final List<String> filters;
     private final Optional<LostMembers> lostMembers;
     private final Duration timeout;
 
     private final WaitingMessages arrivals;
 
-    private final Semaphore cuts = new Semaphore(0);
+    private final Semaphore disconnects = new Semaphore(0);
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -84,7 +84,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private volatile boolean isStopped;
 
     /** Whether an unprocessed message remains in the session. */
-    private volatile boolean isLeft;
+    private volatile boolean hasUnprocessed;
 
     SessionSubscription(
             MqttBroker broker,
@@ -101,12 +101,12 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         this.terms = terms;
         this.ticker = ticker;
         this.dispatcher = new KeptMessages(office, topic, receiver, terms);
-        this.last = new KeptMessages(office, topic, receiver, terms);
+        this.fallbackDispatcher = new KeptMessages(office, topic, receiver, terms);
         this.arrivals = new WaitingMessages(broker.budget());
         this.endMark = endMark(id);
         this.timeout = settings.get(MqttOptions.TIMEOUT);
         var queue = terms.queue().map(name -> QueueTopics.of(name, topic));
-        this.passedOn = queue.map(QueueTopics::passedOn).orElse("");
+        this.requeueTopic = queue.map(QueueTopics::requeueTopic).orElse("");
         this.filters = queue.map(QueueTopics::filters).orElse(List.of(topic));
         this.lostMembers =
                 queue.map(all -> new LostMembers(broker, settings, all, id, ticker, workers));
@@ -115,8 +115,8 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
                         settings,
                         id,
                         settings.get(MqttOptions.SESSION),
-                        queue.map(all -> all.lost(id)).orElse(""),
-                        Math.min(terms.waitingMax(), AHEAD_MAX),
+                        queue.map(all -> all.willTopic(id)).orElse(""),
+                        Math.min(terms.waitingMax(), PREFETCH_MAX),
                         this,
                         ticker);
         this.receiving = workers.create("mqtt-subscription-" + topic, this::receive);
@@ -134,12 +134,12 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         try {
             open();
             isOpen = true;
-        } catch (ServiceException away) {
-            reception.failed(away);
-            cuts.release();
+        } catch (ServiceException failure) {
+            reception.failed(failure);
+            disconnects.release();
         } catch (RuntimeException refused) {
             dispatcher.close();
-            last.close();
+            fallbackDispatcher.close();
             connection.close();
             throw refused;
         }
@@ -147,12 +147,12 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         connecting.start();
         lostMembers.ifPresent(LostMembers::start);
         if (isOpen) {
-            checkRights();
+            checkPermissions();
         }
     }
 
     /** Some servers accept a subscription to a topic that the user may not read. */
-    private void checkRights() {
+    private void checkPermissions() {
         var reason = "it does not arrive";
         try {
             broker.send(endMark, BEGIN);
@@ -179,9 +179,9 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             openSession();
             connection.subscribe(List.of(endMark));
             connection.subscribe(filters);
-            connection.found();
+            connection.clearWill();
         } catch (RuntimeException failed) {
-            connection.cut();
+            connection.abort();
             throw failed;
         }
     }
@@ -190,19 +190,19 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private void openSession() {
         connections.incrementAndGet();
         arrivals.clear();
-        lostMembers.ifPresent(LostMembers::forget);
+        lostMembers.ifPresent(LostMembers::reset);
         connection.open();
     }
 
     private void keepOpen() throws InterruptedException {
-        cuts.acquire();
-        cuts.drainPermits();
+        disconnects.acquire();
+        disconnects.drainPermits();
         while (!connection.isOpen() && !isClosing) {
             try {
                 open();
                 reception.recovered();
-            } catch (ServiceException | IllegalArgumentException away) {
-                reception.failedAndPause(away);
+            } catch (ServiceException | IllegalArgumentException failure) {
+                reception.failedAndPause(failure);
             }
         }
     }
@@ -214,20 +214,20 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
 
     @Override
     public void arrived(String at, MqttMessage message) {
-        if (lostMembers.isEmpty() || !lostMembers.get().isRead(at, message)) {
+        if (lostMembers.isEmpty() || !lostMembers.get().tryHandleWill(at, message)) {
             arrivals.add(new Arrival(at, message, connections.get()));
         }
     }
 
     @Override
     public void lost() {
-        cuts.release();
+        disconnects.release();
     }
 
     private void receive() throws InterruptedException {
         var arrival = arrivals.take();
         if (arrival.isOverflow()) {
-            expectFewer();
+            lowerPrefetch();
             return;
         }
         try {
@@ -245,7 +245,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             isDone = arrival.topic().equals(endMark) || isProcessed(arrival);
         } finally {
             if (!isDone) {
-                isLeft = true;
+                hasUnprocessed = true;
             }
         }
         if (isDone && arrival.connection() == connections.get()) {
@@ -257,38 +257,38 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     }
 
     /** Lowers the prefetch limit by reconnecting, because MQTT fixes it for each connection. */
-    private void expectFewer() throws InterruptedException {
-        ticker.sleep(RETRY);
-        connection.cut();
-        connection.expect(Math.max(1, arrivals.fitting() / 2));
+    private void lowerPrefetch() throws InterruptedException {
+        ticker.sleep(OVERFLOW_PAUSE);
+        connection.abort();
+        connection.setReceiveMaximum(Math.max(1, arrivals.fitting() / 2));
         if (!isClosing) {
-            cuts.release();
+            disconnects.release();
             return;
         }
         try {
             openSession();
-        } catch (ServiceException | IllegalArgumentException away) {
-            LOG.log(Level.DEBUG, "{0} ends without its last messages: {1}", topic, away);
+        } catch (ServiceException | IllegalArgumentException failure) {
+            LOG.log(Level.DEBUG, "{0} ends without its last messages: {1}", topic, failure);
         }
     }
 
     /** Ends a subscription that its receiver has closed, also while the server is down. */
     private void stop() {
         try {
-            passOnTheRest();
+            requeueRemaining();
         } finally {
-            last.close();
+            fallbackDispatcher.close();
             disconnect();
         }
     }
 
-    private void passOnTheRest() {
+    private void requeueRemaining() {
         connection.unsubscribe(filters);
         for (var rest = arrivals.poll();
                 rest != null && !rest.isOverflow();
                 rest = arrivals.poll()) {
             var message = read(topic, rest.message());
-            if (rest.topic().equals(endMark) || message.isEmpty() || isPassedOn(message.get())) {
+            if (rest.topic().equals(endMark) || message.isEmpty() || tryRequeue(message.get())) {
                 connection.acknowledge(rest.message());
             }
         }
@@ -300,7 +300,9 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             return true;
         }
         var message = read.get();
-        return isSettled(dispatcher, message) || isPassedOn(message) || isSettled(last, message);
+        return isSettled(dispatcher, message)
+                || tryRequeue(message)
+                || isSettled(fallbackDispatcher, message);
     }
 
     /** Messages whose dead letters are refused would use up the prefetch limit for ever. */
@@ -323,8 +325,8 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     }
 
     /** Gives a message to another member of the queue, if there is one. */
-    private boolean isPassedOn(Message message) {
-        return !passedOn.isEmpty() && broker.send(passedOn, message);
+    private boolean tryRequeue(Message message) {
+        return !requeueTopic.isEmpty() && broker.send(requeueTopic, message);
     }
 
     @Override
@@ -341,27 +343,27 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             // The current message must still be acknowledged.
             isStopped = true;
             dispatcher.close(terms.drain());
-            last.end();
+            fallbackDispatcher.end();
             return;
         }
         try {
             connection.unsubscribe(filters);
             broker.send(endMark, END);
-            if (!passedOn.isEmpty()) {
+            if (!requeueTopic.isEmpty()) {
                 dispatcher.close(left(end));
             }
             var _ = ended.await(left(end).toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ServiceException | IllegalArgumentException away) {
+        } catch (ServiceException | IllegalArgumentException failure) {
             LOG.log(
                     Level.DEBUG,
                     "{0} ends without its last messages: {1}",
                     topic,
-                    away.getMessage());
+                    failure.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
         dispatcher.close(left(end));
-        last.close(left(end));
+        fallbackDispatcher.close(left(end));
         disconnect();
     }
 
@@ -374,7 +376,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         connecting.close();
         receiving.close();
         lostMembers.ifPresent(LostMembers::close);
-        connection.close(passedOn.isEmpty() || (ended.getCount() == 0 && !isLeft));
+        connection.close(requeueTopic.isEmpty() || (ended.getCount() == 0 && !hasUnprocessed));
         arrivals.drop();
     }
 }

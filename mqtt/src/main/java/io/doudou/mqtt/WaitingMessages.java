@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
  */
 final class WaitingMessages {
 
-    private static final Arrival NO_ROOM = new Arrival("", new MqttMessage(), 0);
+    private static final Arrival OVERFLOW = new Arrival("", new MqttMessage(), 0);
 
     private final MessageBudget budget;
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
@@ -32,7 +32,7 @@ final class WaitingMessages {
 
         /** Whether this is the marker for dropped messages. */
         boolean isOverflow() {
-            return this == NO_ROOM;
+            return this == OVERFLOW;
         }
 
         private int bytes() {
@@ -48,7 +48,7 @@ final class WaitingMessages {
         if (!isDropping) {
             fitting = arrivals.size();
             isDropping = !budget.tryTake(next.bytes(), fitting == 0);
-            arrivals.add(isDropping ? NO_ROOM : next);
+            arrivals.add(isDropping ? OVERFLOW : next);
         }
     }
 

@@ -41,7 +41,7 @@ final class Cable implements AutoCloseable {
             open.addAll(Set.of(client, other));
             Thread.ofVirtual().start(() -> copy(client, other));
             Thread.ofVirtual().start(() -> copy(other, client));
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             client.close();
         }
     }

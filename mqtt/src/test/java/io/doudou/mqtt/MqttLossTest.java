@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(120)
 class MqttLossTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final Message LATE = Message.of("late");
 
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
@@ -54,7 +54,7 @@ class MqttLossTest {
             try (var restarted = open("127.0.0.1:" + server.port())) {
                 restarted.subscribe(
                         "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
-                eventually(PATIENCE, () -> shared.containsAll(accepted));
+                eventually(TIMEOUT, () -> shared.containsAll(accepted));
             }
         }
     }
@@ -73,14 +73,14 @@ class MqttLossTest {
             var publishing = Thread.ofVirtual().start(() -> publish(publisher, 3000));
             for (int cuts = 1; cuts <= 3; cuts++) {
                 var some = 300 * cuts;
-                eventually(PATIENCE, () -> accepted.size() > some);
+                eventually(TIMEOUT, () -> accepted.size() > some);
                 cable.cut();
             }
-            eventually(PATIENCE, () -> accepted.size() > 1500);
+            eventually(TIMEOUT, () -> accepted.size() > 1500);
             server.stop();
             server.begin();
             publishing.join();
-            eventually(PATIENCE, () -> shared.containsAll(accepted) && alone.containsAll(accepted));
+            eventually(TIMEOUT, () -> shared.containsAll(accepted) && alone.containsAll(accepted));
         }
     }
 
@@ -98,17 +98,17 @@ class MqttLossTest {
                     },
                     Terms.alone());
             var publishing = Thread.ofVirtual().start(() -> publishUntilRefused(publisher));
-            eventually(PATIENCE, () -> accepted.size() > 50);
+            eventually(TIMEOUT, () -> accepted.size() > 50);
             var saved = Set.copyOf(accepted);
             server.save();
             var before = accepted.size();
             // It responds again when it has saved everything.
-            eventually(PATIENCE, () -> accepted.size() > before + 10);
+            eventually(TIMEOUT, () -> accepted.size() > before + 10);
             server.kill();
             publishing.join();
             server.begin();
             isBack.countDown();
-            eventually(PATIENCE, () -> alone.containsAll(saved));
+            eventually(TIMEOUT, () -> alone.containsAll(saved));
         }
     }
 
@@ -118,8 +118,8 @@ class MqttLossTest {
                 publisher.publish("orders", Message.of("" + i));
                 accepted.add("" + i);
             }
-        } catch (ServiceException away) {
-            assertThat(away).hasMessageContaining("MQTT");
+        } catch (ServiceException unreachable) {
+            assertThat(unreachable).hasMessageContaining("MQTT");
         }
     }
 
@@ -142,7 +142,7 @@ class MqttLossTest {
             broker.publish("orders", Message.of("").with("Number", "last"));
             assertThat(server.log()).contains("No space left on device");
             isFull.countDown();
-            eventually(PATIENCE, () -> alone.size() == 6);
+            eventually(TIMEOUT, () -> alone.size() == 6);
         }
     }
 
@@ -150,8 +150,8 @@ class MqttLossTest {
     @Test
     void publishersDoNotWaitPastTheirDeadlinesForAServerThatHangs() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true");
-                var connected = openPatient(server);
-                var fresh = openPatient(server)) {
+                var connected = openWithLongTimeout(server);
+                var fresh = openWithLongTimeout(server)) {
             publish(connected, 1);
             server.signal("STOP");
             try {
@@ -166,7 +166,7 @@ class MqttLossTest {
         }
     }
 
-    private static Broker openPatient(MosquittoServer server) {
+    private static Broker openWithLongTimeout(MosquittoServer server) {
         var settings = server.settings().with(MqttOptions.TIMEOUT, Duration.ofMinutes(1));
         return new MqttBroker(settings, Ticker.system(), new Random());
     }
@@ -217,8 +217,8 @@ class MqttLossTest {
             try {
                 publisher.publish("orders", Message.of(text));
                 accepted.add(text);
-            } catch (ServiceException away) {
-                assertThat(away).hasMessageContaining("MQTT");
+            } catch (ServiceException unreachable) {
+                assertThat(unreachable).hasMessageContaining("MQTT");
             }
         }
     }

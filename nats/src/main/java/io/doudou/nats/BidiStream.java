@@ -18,20 +18,20 @@ final class BidiStream implements Talk.Line {
     /**
      * Creates a side that does not know the subject of the other one yet.
      *
-     * @param what names the stream at the beginning of error messages
+     * @param description names the stream at the beginning of error messages
      * @param whenLost run when the other side has left or vanished
      */
     BidiStream(
             BidiStreams streams,
             ServerConnection link,
             String subject,
-            String what,
+            String description,
             Runnable whenLost) {
         this.streams = streams;
         this.link = link;
         this.subject = subject;
         this.whenLost = whenLost;
-        this.talk = new Talk(what, this, streams.budget(), streams.ticker());
+        this.talk = new Talk(description, this, streams.budget(), streams.ticker());
     }
 
     void setPeer(String to) {

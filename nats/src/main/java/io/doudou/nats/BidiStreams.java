@@ -64,12 +64,12 @@ final class BidiStreams implements AutoCloseable {
     /**
      * Begins one side of a stream.
      *
-     * @param what names the stream at the beginning of error messages
+     * @param description names the stream at the beginning of error messages
      * @param whenLost run when the other side has left or vanished
      */
-    BidiStream begin(String what, Runnable whenLost) {
+    BidiStream begin(String description, Runnable whenLost) {
         var name = Long.toString(names.incrementAndGet());
-        var stream = new BidiStream(this, link, base + name, what, whenLost);
+        var stream = new BidiStream(this, link, base + name, description, whenLost);
         listen();
         streams.put(stream.subject(), stream);
         wake();
@@ -113,19 +113,19 @@ final class BidiStreams implements AutoCloseable {
     private static void receive(BidiStream stream, io.nats.client.Message received) {
         try {
             stream.talk().heard(FrameEncoding.read(received));
-        } catch (IllegalArgumentException nonsense) {
-            stream.talk().nonsense("sent an invalid frame: " + nonsense.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            stream.talk().nonsense("sent an invalid frame: " + invalid.getMessage());
         }
     }
 
     private void send(String to, Said frame) {
         try {
             link.publishNow(FrameEncoding.write(to, base, frame));
-        } catch (ServiceException | IllegalStateException away) {
+        } catch (ServiceException | IllegalStateException unreachable) {
             LOG.log(
                     Level.DEBUG,
                     "the other side of a stream could not be told that it has ended",
-                    away);
+                    unreachable);
         }
     }
 
@@ -147,13 +147,13 @@ final class BidiStreams implements AutoCloseable {
             return;
         }
         if (stream.talk().silence().compareTo(SILENCE_MAX) > 0) {
-            var sentence = "the other side has sent nothing for " + Durations.format(SILENCE_MAX);
-            stream.talk().broken(new Unknown(sentence));
+            var message = "the other side has sent nothing for " + Durations.format(SILENCE_MAX);
+            stream.talk().broken(new Unknown(message));
         } else {
             try {
                 stream.say(new Said.Alive());
-            } catch (ServiceException away) {
-                stream.talk().broken(away);
+            } catch (ServiceException unreachable) {
+                stream.talk().broken(unreachable);
             }
         }
     }

@@ -20,7 +20,7 @@ interface Carrier {
      * @param timeout how long to keep trying
      * @throws io.doudou.fault.ServiceException see {@link io.doudou.broker.Broker#publish}
      */
-    void hand(String topic, Message message, Duration timeout);
+    void publish(String topic, Message message, Duration timeout);
 
     /** Subscribes; with a connection, the subscription is active when this returns. */
     Subscription subscribe(Wish spec);

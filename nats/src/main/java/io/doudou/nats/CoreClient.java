@@ -41,14 +41,16 @@ final class CoreClient implements Carrier {
         this.budget = budget;
         this.link = link;
         this.form = settings.get(NatsOptions.FORM);
-        var patience = settings.get(NatsOptions.CONNECT_TIMEOUT);
+        var connectTimeout = settings.get(NatsOptions.CONNECT_TIMEOUT);
         this.office =
                 new Courier.Office(
-                        (topic, outgoing) -> hand(topic, outgoing, patience), ticker, random);
+                        (topic, outgoing) -> publish(topic, outgoing, connectTimeout),
+                        ticker,
+                        random);
     }
 
     @Override
-    public void hand(String topic, Message message, Duration timeout) {
+    public void publish(String topic, Message message, Duration timeout) {
         var outgoing = MessageEncoding.encode(form, Subjects.of(topic), message, Map.of());
         var connection = link.connection(timeout);
         link.requireSize(outgoing);
@@ -59,7 +61,7 @@ final class CoreClient implements Carrier {
     public Subscription subscribe(Wish spec) {
         var connection = link.connection();
         var dispatcher = new Courier(office, spec.topic(), spec.receiver(), spec.terms());
-        var waiting = new UnkeptMessages(spec.topic(), spec.terms().waitingMax(), budget);
+        var waiting = new CoreMessageBuffer(spec.topic(), spec.terms().waitingMax(), budget);
         var terms =
                 new SubjectSubscription.Terms(
                         List.of(Subjects.of(spec.topic())),
@@ -91,7 +93,7 @@ final class CoreClient implements Carrier {
         }
     }
 
-    private static void deliver(UnkeptMessages waiting, Courier dispatcher, String topic)
+    private static void deliver(CoreMessageBuffer waiting, Courier dispatcher, String topic)
             throws InterruptedException {
         var next = waiting.take();
         if (next.isEmpty()) {
@@ -110,8 +112,8 @@ final class CoreClient implements Carrier {
     private static void flush(Connection connection, String topic) {
         try {
             connection.flush(Duration.ofSeconds(2));
-        } catch (TimeoutException away) {
-            throw new Unknown(topic + ": NATS did not confirm the subscription", away);
+        } catch (TimeoutException timedOut) {
+            throw new Unknown(topic + ": NATS did not confirm the subscription", timedOut);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -121,7 +123,7 @@ final class CoreClient implements Carrier {
     private record CoreSubscription(
             ServerConnection link,
             SubjectSubscription listening,
-            UnkeptMessages waiting,
+            CoreMessageBuffer waiting,
             Worker delivering,
             Courier dispatcher,
             Wish spec,
@@ -137,7 +139,7 @@ final class CoreClient implements Carrier {
         public void close() {
             if (closed.compareAndSet(false, true)) {
                 link.forget(listening);
-                listening.leave();
+                listening.unsubscribe();
                 dispatcher.close();
                 listening.close();
                 delivering.close();

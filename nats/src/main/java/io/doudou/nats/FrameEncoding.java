@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class FrameEncoding {
 
-    private static final String SAID = MessageEncoding.OURS + "Said";
+    private static final String FRAME_HEADER = MessageEncoding.DOUDOU_PREFIX + "Said";
 
     private FrameEncoding() {}
 
@@ -31,7 +31,7 @@ final class FrameEncoding {
             case Said.Left() -> natsMessage(to, "left");
             case Said.Failed(var reason) -> natsMessage(to, "failed " + reason);
             case Said.Alive() ->
-                    MessageEncoding.write(to, Message.of(""), Map.of(SAID, "alive"))
+                    MessageEncoding.write(to, Message.of(""), Map.of(FRAME_HEADER, "alive"))
                             .replyTo(from)
                             .build();
         };
@@ -42,7 +42,7 @@ final class FrameEncoding {
     }
 
     private static NatsMessage natsMessage(String to, Message message, String frame) {
-        return MessageEncoding.write(to, message, Map.of(SAID, frame)).build();
+        return MessageEncoding.write(to, message, Map.of(FRAME_HEADER, frame)).build();
     }
 
     /**
@@ -51,7 +51,7 @@ final class FrameEncoding {
      * @throws IllegalArgumentException when the header is missing or invalid
      */
     static Said read(io.nats.client.Message natsMessage) {
-        var words = MessageEncoding.field(natsMessage, SAID).split(" ", 2);
+        var words = MessageEncoding.controlHeader(natsMessage, FRAME_HEADER).split(" ", 2);
         var rest = words.length > 1 ? words[1] : "";
         return switch (words[0]) {
             case "item" -> new Said.Item(Long.parseLong(rest), MessageEncoding.read(natsMessage));

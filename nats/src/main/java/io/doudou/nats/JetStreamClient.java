@@ -37,7 +37,7 @@ final class JetStreamClient implements Carrier {
     private static final Duration BACKOFF = Duration.ofMillis(50);
 
     /** With less time left another attempt is pointless: it needs a pause and a confirmation. */
-    private static final Duration WORTH_ANOTHER = BACKOFF.multipliedBy(3);
+    private static final Duration RETRY_TIME_MIN = BACKOFF.multipliedBy(3);
 
     private static final Duration DEAD_LETTER_WAIT = Duration.ofSeconds(10);
 
@@ -65,7 +65,7 @@ final class JetStreamClient implements Carrier {
     }
 
     @Override
-    public void hand(String topic, Message message, Duration timeout) {
+    public void publish(String topic, Message message, Duration timeout) {
         var outgoing = outgoing(topic, message);
         var end = ticker.nanos() + timeout.toNanos();
         var isUncertain = false;
@@ -75,7 +75,7 @@ final class JetStreamClient implements Carrier {
                 return;
             } catch (Unreachable | Unknown failure) {
                 isUncertain |= failure instanceof Unknown;
-                if (end - ticker.nanos() <= WORTH_ANOTHER.toNanos()) {
+                if (end - ticker.nanos() <= RETRY_TIME_MIN.toNanos()) {
                     throw isUncertain ? uncertain(topic, failure) : failure;
                 }
             }
@@ -105,8 +105,8 @@ final class JetStreamClient implements Carrier {
         } catch (JetStreamApiException refused) {
             streams.forget(topic);
             throw new Unreachable(topic + ": not stored: " + refused.getMessage(), refused);
-        } catch (IOException odd) {
-            throw new Unknown(topic + ": NATS sent an invalid confirmation", odd);
+        } catch (IOException invalid) {
+            throw new Unknown(topic + ": NATS sent an invalid confirmation", invalid);
         }
     }
 
@@ -130,9 +130,9 @@ final class JetStreamClient implements Carrier {
         var name =
                 spec.terms()
                         .queue()
-                        .map(Streams::shared)
+                        .map(Streams::queueConsumerName)
                         .orElseGet(() -> "alone-" + new UUID(random.nextLong(), random.nextLong()));
-        consume(spec, name);
+        createConsumer(spec, name);
         var pulled =
                 new PulledMessages(link, streams, spec.topic(), name, spec.terms(), budget, ticker);
         var subscription = new JetStreamSubscription(this, streams, name, spec, pulled);
@@ -146,26 +146,26 @@ final class JetStreamClient implements Carrier {
      *
      * @throws Unreachable when the servers refuse
      */
-    private void consume(Wish spec, String name) {
+    private void createConsumer(Wish spec, String name) {
         try {
-            streams.consume(spec.topic(), name, spec.terms());
-        } catch (Unreachable away) {
+            streams.createConsumer(spec.topic(), name, spec.terms());
+        } catch (Unreachable unreachable) {
             if (link.isConnected() || link.isRefused()) {
-                throw away;
+                throw unreachable;
             }
-            streams.await(spec.topic(), name);
+            streams.markPending(spec.topic(), name);
             LOG.log(
                     Level.WARNING,
                     "no messages of {0} until NATS can be reached: {1}",
                     spec.topic(),
-                    away.getMessage());
+                    unreachable.getMessage());
         }
     }
 
     /** The context that the dispatchers of all subscriptions share. */
     Courier.Office office() {
         return new Courier.Office(
-                (topic, outgoing) -> hand(topic, outgoing, DEAD_LETTER_WAIT), ticker, random);
+                (topic, outgoing) -> publish(topic, outgoing, DEAD_LETTER_WAIT), ticker, random);
     }
 
     Workers workers() {

@@ -17,7 +17,7 @@ final class JetStreamSubscription implements Subscription {
     private static final Logger LOG = System.getLogger(JetStreamSubscription.class.getName());
 
     /** How often closing checks whether all messages are delivered. */
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final JetStreamClient client;
     private final Streams streams;
@@ -88,24 +88,24 @@ final class JetStreamSubscription implements Subscription {
             return;
         }
         dispatcher.end();
-        var isOwn = worker.isCurrent();
-        var isAlone = spec.terms().queue().isEmpty();
+        var isOnWorker = worker.isCurrent();
+        var hasNoQueue = spec.terms().queue().isEmpty();
         var ticker = client.ticker();
         var end = ticker.nanos() + spec.terms().drain().toNanos();
         try {
-            if (isAlone && !isOwn) {
+            if (hasNoQueue && !isOnWorker) {
                 awaitIdle(end);
             }
             pulled.leave();
             dispatcher.close();
-            if (!isOwn) {
+            if (!isOnWorker) {
                 worker.join();
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        if (isAlone) {
-            forget();
+        if (hasNoQueue) {
+            deleteConsumer();
         }
         spec.whenClosed().accept(this);
     }
@@ -115,19 +115,22 @@ final class JetStreamSubscription implements Subscription {
         try {
             while (end - client.ticker().nanos() > 0
                     && !(pulled.isEmpty() && streams.isIdle(topic(), name))) {
-                client.ticker().sleep(LOOK);
+                client.ticker().sleep(POLL_INTERVAL);
             }
-        } catch (ServiceException away) {
-            LOG.log(Level.DEBUG, topic() + ": closed while NATS is unreachable", away);
+        } catch (ServiceException unreachable) {
+            LOG.log(Level.DEBUG, topic() + ": closed while NATS is unreachable", unreachable);
         }
     }
 
-    private void forget() {
+    private void deleteConsumer() {
         try {
-            streams.end(topic(), name);
-        } catch (ServiceException | IllegalStateException away) {
+            streams.deleteConsumer(topic(), name);
+        } catch (ServiceException | IllegalStateException unreachable) {
             // The servers delete an inactive consumer after a while.
-            LOG.log(Level.DEBUG, topic() + ": could not delete the JetStream consumer", away);
+            LOG.log(
+                    Level.DEBUG,
+                    topic() + ": could not delete the JetStream consumer",
+                    unreachable);
         }
     }
 }

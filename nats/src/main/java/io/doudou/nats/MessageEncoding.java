@@ -22,16 +22,16 @@ import java.util.regex.Pattern;
 final class MessageEncoding {
 
     /** The prefix of headers that NATS reserves. */
-    private static final String NATS = "nats-";
+    private static final String NATS_PREFIX = "nats-";
 
     /** The prefix of Doudou's control headers. */
-    static final String OURS = "Doudou-";
+    static final String DOUDOU_PREFIX = "Doudou-";
 
-    private static final String ENCODED = OURS + "Encoded";
+    private static final String ENCODED = DOUDOU_PREFIX + "Encoded";
     private static final String PERCENT = "percent";
 
     /** Marks a plain body that would otherwise be mistaken for go-micro's JSON format. */
-    private static final String FORM = OURS + "Form";
+    private static final String FORM = DOUDOU_PREFIX + "Form";
 
     private static final String PLAIN = "plain";
 
@@ -47,10 +47,13 @@ final class MessageEncoding {
 
     /** Encodes a message in the format that {@link NatsOptions#FORM} chooses. */
     static NatsMessage encode(
-            NatsOptions.Form form, String subject, Message message, Map<String, String> ours) {
+            NatsOptions.Form form,
+            String subject,
+            Message message,
+            Map<String, String> controlHeaders) {
         return switch (form) {
-            case HEADERS -> write(subject, message, ours).build();
-            case MICRO -> writeJson(subject, message, ours).build();
+            case HEADERS -> write(subject, message, controlHeaders).build();
+            case MICRO -> writeJson(subject, message, controlHeaders).build();
         };
     }
 
@@ -62,12 +65,13 @@ final class MessageEncoding {
     /**
      * Encodes a message with native NATS headers.
      *
-     * @param ours additional control headers
+     * @param controlHeaders additional control headers
      */
-    static NatsMessage.Builder write(String subject, Message message, Map<String, String> ours) {
+    static NatsMessage.Builder write(
+            String subject, Message message, Map<String, String> controlHeaders) {
         var body = message.body();
         var builder = NatsMessage.builder().subject(subject).data(body);
-        if (message.header().isEmpty() && ours.isEmpty() && !isJson(body)) {
+        if (message.header().isEmpty() && controlHeaders.isEmpty() && !isJson(body)) {
             return builder;
         }
         var headers = new Headers();
@@ -81,14 +85,14 @@ final class MessageEncoding {
         if (isJson(body)) {
             headers.put(FORM, PLAIN);
         }
-        ours.forEach((name, value) -> headers.put(name, encodedIfNeeded(value)));
+        controlHeaders.forEach((name, value) -> headers.put(name, encodedIfNeeded(value)));
         return builder.headers(headers);
     }
 
     /** Encodes a message in go-micro's JSON format. */
     static NatsMessage.Builder writeJson(
-            String subject, Message message, Map<String, String> ours) {
-        var builder = write(subject, Message.of(""), ours);
+            String subject, Message message, Map<String, String> controlHeaders) {
+        var builder = write(subject, Message.of(""), controlHeaders);
         return builder.data(MessageJson.write(message));
     }
 
@@ -98,25 +102,25 @@ final class MessageEncoding {
      * @throws IllegalArgumentException when it is invalid or too large
      */
     static Message read(io.nats.client.Message received) {
-        if (isOfMicro(received)) {
+        if (isMicroFormat(received)) {
             try {
                 return MessageJson.read(received.getData());
             } catch (IllegalArgumentException otherJson) {
                 return Message.of(received.getData());
             }
         }
-        return Message.of(fields(received), received.getData());
+        return Message.of(applicationHeaders(received), received.getData());
     }
 
     /** Whether a message appears to be in go-micro's JSON format. */
-    static boolean isOfMicro(io.nats.client.Message received) {
+    static boolean isMicroFormat(io.nats.client.Message received) {
         return isJson(received.getData())
-                && field(received, FORM).isEmpty()
-                && fields(received).isEmpty();
+                && controlHeader(received, FORM).isEmpty()
+                && applicationHeaders(received).isEmpty();
     }
 
     /** The value of a control header; empty when it is missing. */
-    static String field(io.nats.client.Message received, String name) {
+    static String controlHeader(io.nats.client.Message received, String name) {
         var headers = received.getHeaders();
         var value = headers == null ? null : headers.getFirst(name);
         return value == null ? "" : decoded(value);
@@ -124,42 +128,43 @@ final class MessageEncoding {
 
     /** Checks only the prefix of go-micro's format; the parser rejects other JSON. */
     private static boolean isJson(byte[] body) {
-        return hasBegin(body, MICRO_HEADER) || hasBegin(body, MICRO_BODY);
+        return startsWith(body, MICRO_HEADER) || startsWith(body, MICRO_BODY);
     }
 
-    private static boolean hasBegin(byte[] body, byte[] begin) {
-        return Arrays.equals(body, 0, Math.min(body.length, begin.length), begin, 0, begin.length);
+    private static boolean startsWith(byte[] body, byte[] prefix) {
+        return Arrays.equals(
+                body, 0, Math.min(body.length, prefix.length), prefix, 0, prefix.length);
     }
 
-    private static Map<String, String> fields(io.nats.client.Message received) {
+    private static Map<String, String> applicationHeaders(io.nats.client.Message received) {
         var headers = received.getHeaders();
-        return headers == null ? Map.of() : fields(headers);
+        return headers == null ? Map.of() : applicationHeaders(headers);
     }
 
-    private static Map<String, String> fields(Headers headers) {
+    private static Map<String, String> applicationHeaders(Headers headers) {
         var isEncoded = PERCENT.equals(headers.getFirst(ENCODED));
-        var fields = new TreeMap<String, String>();
+        var result = new TreeMap<String, String>();
         headers.forEach(
                 (name, values) -> {
                     if (!isReserved(name)) {
                         var value = String.join(", ", values);
-                        fields.put(
+                        result.put(
                                 isEncoded ? decoded(name) : name,
                                 Message.clean(isEncoded ? decoded(value) : value));
                     }
                 });
-        return fields;
+        return result;
     }
 
-    private static boolean isPlain(Map.Entry<String, String> field) {
-        return PLAIN_NAME.matcher(field.getKey()).matches()
-                && PLAIN_VALUE.matcher(field.getValue()).matches()
-                && !isReserved(field.getKey());
+    private static boolean isPlain(Map.Entry<String, String> header) {
+        return PLAIN_NAME.matcher(header.getKey()).matches()
+                && PLAIN_VALUE.matcher(header.getValue()).matches()
+                && !isReserved(header.getKey());
     }
 
     private static boolean isReserved(String name) {
-        return name.regionMatches(true, 0, NATS, 0, NATS.length())
-                || name.regionMatches(true, 0, OURS, 0, OURS.length());
+        return name.regionMatches(true, 0, NATS_PREFIX, 0, NATS_PREFIX.length())
+                || name.regionMatches(true, 0, DOUDOU_PREFIX, 0, DOUDOU_PREFIX.length());
     }
 
     private static String encodedIfNeeded(String value) {

@@ -48,10 +48,10 @@ final class NatsArrivals implements Transport.Arrivals {
     /** The header in which go-micro expects an error. */
     private static final String MICRO_ERROR = "Micro-Error";
 
-    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration SUBSCRIPTION_TIMEOUT = Duration.ofSeconds(5);
 
     /** How often to look for calls whose time limit has passed. */
-    private static final Duration WATCH = Duration.ofMillis(500);
+    private static final Duration DEADLINE_CHECK_INTERVAL = Duration.ofMillis(500);
 
     private final ServerConnection link;
     private final BidiStreams streams;
@@ -63,7 +63,7 @@ final class NatsArrivals implements Transport.Arrivals {
     // Guarded by "this", on which draining waits. The values are the deadlines.
     private final Map<Thread, Long> running = new HashMap<>();
     private final Set<Thread> streaming = new HashSet<>();
-    private final Worker watch;
+    private final Worker deadlineChecker;
     private @Nullable SubjectSubscription listening;
     private boolean left;
 
@@ -80,7 +80,7 @@ final class NatsArrivals implements Transport.Arrivals {
         this.answerer = answerer;
         this.ticker = ticker;
         this.whenClosed = whenClosed;
-        this.watch = link.workers().create("nats-time-limits", this::watch);
+        this.deadlineChecker = link.workers().create("nats-time-limits", this::checkDeadlines);
     }
 
     /** Subscribes, and returns when the server has confirmed that. */
@@ -92,15 +92,16 @@ final class NatsArrivals implements Transport.Arrivals {
             listening = link.listen(terms, this::arrived);
         }
         try {
-            connection.flush(LEAVE_LIMIT);
-        } catch (TimeoutException away) {
+            connection.flush(SUBSCRIPTION_TIMEOUT);
+        } catch (TimeoutException unreachable) {
             throw new Unreachable(
-                    "NATS did not confirm the subscription within " + Durations.format(LEAVE_LIMIT),
-                    away);
+                    "NATS did not confirm the subscription within "
+                            + Durations.format(SUBSCRIPTION_TIMEOUT),
+                    unreachable);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        watch.start();
+        deadlineChecker.start();
     }
 
     @Override
@@ -112,11 +113,11 @@ final class NatsArrivals implements Transport.Arrivals {
         if (request.getReplyTo() == null) {
             return;
         }
-        if (!MessageEncoding.field(request, NatsTransport.ASKED).isEmpty()) {
+        if (!MessageEncoding.controlHeader(request, NatsTransport.PROBE).isEmpty()) {
             respond(request, Message.of(""), Map.of());
             return;
         }
-        var caller = MessageEncoding.field(request, NatsTransport.OPENS);
+        var caller = MessageEncoding.controlHeader(request, NatsTransport.OPENS);
         if (!caller.isEmpty()) {
             open(request, caller);
             return;
@@ -125,7 +126,7 @@ final class NatsArrivals implements Transport.Arrivals {
                 Thread.ofVirtual().name("doudou-call-" + address).unstarted(() -> run(request));
         synchronized (this) {
             if (running.size() < CALLS_MAX) {
-                running.put(thread, ticker.nanos() + limit(request));
+                running.put(thread, ticker.nanos() + timeoutNanos(request));
                 thread.start();
                 notifyAll();
                 return;
@@ -137,14 +138,14 @@ final class NatsArrivals implements Transport.Arrivals {
     private void open(io.nats.client.Message request, String caller) {
         var opening = MessageEncoding.read(request);
         var thread = new AtomicReference<Thread>();
-        var here =
+        var stream =
                 streams.begin(
                         "a bidirectional stream at " + address, () -> thread.get().interrupt());
-        here.setPeer(caller);
+        stream.setPeer(caller);
         thread.set(
                 Thread.ofVirtual()
                         .name("doudou-talk-" + address)
-                        .unstarted(() -> converse(here, opening)));
+                        .unstarted(() -> serveStream(stream, opening)));
         var isRefused = false;
         synchronized (this) {
             isRefused = streaming.size() >= STREAMS_MAX;
@@ -153,26 +154,26 @@ final class NatsArrivals implements Transport.Arrivals {
             }
         }
         if (isRefused) {
-            here.closed();
-            var why = "it has " + STREAMS_MAX + " bidirectional streams already";
-            respond(request, Message.of(""), Map.of(NatsTransport.REFUSED, why));
+            stream.closed();
+            var reason = "it has " + STREAMS_MAX + " bidirectional streams already";
+            respond(request, Message.of(""), Map.of(NatsTransport.REFUSED, reason));
         } else {
-            respond(request, Message.of(""), Map.of(NatsTransport.OPENED, here.subject()));
+            respond(request, Message.of(""), Map.of(NatsTransport.OPENED, stream.subject()));
             thread.get().start();
         }
     }
 
-    private void converse(BidiStream here, Message opening) {
+    private void serveStream(BidiStream stream, Message opening) {
         try {
-            here.talk().answer(answerer, opening);
+            stream.talk().answer(answerer, opening);
         } finally {
             ended();
         }
     }
 
-    private static long limit(io.nats.client.Message request) {
+    private static long timeoutNanos(io.nats.client.Message request) {
         try {
-            return Long.parseLong(MessageEncoding.field(request, NatsTransport.TIMEOUT));
+            return Long.parseLong(MessageEncoding.controlHeader(request, NatsTransport.TIMEOUT));
         } catch (NumberFormatException none) {
             return Duration.ofMinutes(1).toNanos();
         }
@@ -192,31 +193,31 @@ final class NatsArrivals implements Transport.Arrivals {
     }
 
     private void respond(
-            io.nats.client.Message request, Message response, Map<String, String> ours) {
+            io.nats.client.Message request, Message response, Map<String, String> controlHeaders) {
         try {
-            var reply = reply(request, response, ours);
+            var reply = reply(request, response, controlHeaders);
             var connection = link.connection();
             link.requireSize(reply);
             connection.publish(reply);
         } catch (IllegalArgumentException tooLarge) {
-            var why = Map.of(NatsTransport.FAILED, tooLarge.toString());
-            link.connection().publish(reply(request, Message.of(""), why));
-        } catch (IllegalStateException | Unreachable away) {
+            var reason = Map.of(NatsTransport.FAILED, tooLarge.toString());
+            link.connection().publish(reply(request, Message.of(""), reason));
+        } catch (IllegalStateException | Unreachable unreachable) {
             // The caller has noticed the broken connection, too.
-            LOG.log(Level.DEBUG, "a response of " + address + " was not sent", away);
+            LOG.log(Level.DEBUG, "a response of " + address + " was not sent", unreachable);
         }
     }
 
     /** Encodes a response in the request's format, because go-micro reads only its own. */
     private static NatsMessage reply(
-            io.nats.client.Message request, Message response, Map<String, String> ours) {
+            io.nats.client.Message request, Message response, Map<String, String> controlHeaders) {
         var to = request.getReplyTo();
-        if (!MessageEncoding.isOfMicro(request)) {
-            return MessageEncoding.write(to, response, ours).build();
+        if (!MessageEncoding.isMicroFormat(request)) {
+            return MessageEncoding.write(to, response, controlHeaders).build();
         }
-        var why = String.join(", ", ours.values());
-        var withError = why.isEmpty() ? response : response.with(MICRO_ERROR, why);
-        return MessageEncoding.writeJson(to, withError, ours).build();
+        var reason = String.join(", ", controlHeaders.values());
+        var withError = reason.isEmpty() ? response : response.with(MICRO_ERROR, reason);
+        return MessageEncoding.writeJson(to, withError, controlHeaders).build();
     }
 
     private synchronized void ended() {
@@ -226,9 +227,9 @@ final class NatsArrivals implements Transport.Arrivals {
     }
 
     /** Interrupts calls whose time limit has passed; waits while there are no calls. */
-    private void watch() throws InterruptedException {
+    private void checkDeadlines() throws InterruptedException {
         awaitCalls();
-        ticker.sleep(WATCH);
+        ticker.sleep(DEADLINE_CHECK_INTERVAL);
         interruptLate();
     }
 
@@ -251,7 +252,7 @@ final class NatsArrivals implements Transport.Arrivals {
     @Override
     public boolean drain(Duration grace) throws InterruptedException {
         var end = ticker.nanos() + grace.toNanos();
-        leave(grace);
+        unsubscribe(grace);
         synchronized (this) {
             while (!running.isEmpty() || !streaming.isEmpty()) {
                 var left = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
@@ -267,11 +268,11 @@ final class NatsArrivals implements Transport.Arrivals {
     @Override
     public void close() {
         try {
-            leave(LEAVE_LIMIT);
+            unsubscribe(SUBSCRIPTION_TIMEOUT);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        watch.close();
+        deadlineChecker.close();
         synchronized (this) {
             running.keySet().forEach(Thread::interrupt);
             streaming.forEach(Thread::interrupt);
@@ -279,7 +280,7 @@ final class NatsArrivals implements Transport.Arrivals {
     }
 
     /** Unsubscribes, and returns when all calls that have arrived are running. */
-    private void leave(Duration grace) throws InterruptedException {
+    private void unsubscribe(Duration grace) throws InterruptedException {
         SubjectSubscription leaving;
         synchronized (this) {
             if (left || listening == null) {

@@ -67,7 +67,7 @@ public final class NatsBroker implements Broker {
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var scope = CallScope.current();
-        client.hand(topic, message.sentIn(scope), scope.remaining(ticker, PUBLISH_WAIT));
+        client.publish(topic, message.sentIn(scope), scope.remaining(ticker, PUBLISH_WAIT));
     }
 
     /**

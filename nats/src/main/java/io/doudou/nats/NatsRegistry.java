@@ -72,41 +72,41 @@ public final class NatsRegistry implements Registry {
     private static final String WATCH_OLD = "micro.registry.nats.watch";
 
     /** A header of messages on the old subjects: the same message was sent on the new one. */
-    private static final String DUPLICATE = MessageEncoding.OURS + "Twice";
+    private static final String DUPLICATE = MessageEncoding.DOUDOU_PREFIX + "Twice";
 
     /** A look-up ends when no further response arrives for this time. */
-    private static final Duration QUIET = Duration.ofMillis(20);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(20);
 
     /** How long the result "no nodes" is kept. Nodes that start meanwhile announce themselves. */
-    private static final Duration EMPTY = Duration.ofSeconds(1);
+    private static final Duration EMPTY_RESULT_TTL = Duration.ofSeconds(1);
 
     /** How long nodes may be silent after the connection was restored. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     /** An unwatched service that was not looked up for this time is no longer followed. */
-    private static final Duration IDLE = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(500);
 
     /** The status with which the servers respond to a message without subscribers. */
     private static final int NO_RESPONDERS = 503;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BODY = {};
 
     private final ServerConnection link;
     private final Duration responseWait;
     private final Duration refresh;
     private final Ticker ticker;
     private final Worker worker;
-    private final Runnable again = this::connected;
+    private final Runnable onConnected = this::connected;
 
     /** The subjects for responses about one service, and about all services. */
-    private final String responses;
+    private final String responseInbox;
 
-    private final String lists;
+    private final String listInbox;
 
     /** The prefix of the subjects on which the servers report an inbox without a subscriber. */
-    private final String absences;
+    private final String probeInboxPrefix;
 
     // Guarded by "this", on which look-ups wait.
     private final Map<Key, Service> own = new LinkedHashMap<>();
@@ -132,15 +132,21 @@ public final class NatsRegistry implements Registry {
         this.responseWait = settings.get(NatsOptions.REGISTRY_WAIT);
         this.refresh = settings.get(NatsOptions.REGISTRY_REFRESH);
         this.ticker = ticker;
-        this.responses = link.inbox();
-        this.lists = link.inbox();
-        this.absences = link.inbox() + ".";
+        this.responseInbox = link.inbox();
+        this.listInbox = link.inbox();
+        this.probeInboxPrefix = link.inbox() + ".";
         this.worker = link.workers().create("nats-registry", this::run);
         link.listen(
                 SubjectSubscription.Terms.all(
-                        QUERY, QUERY_OLD, WATCH, WATCH_OLD, responses, lists, absences + "*"),
-                this::heard);
-        link.whenConnected(again);
+                        QUERY,
+                        QUERY_OLD,
+                        WATCH,
+                        WATCH_OLD,
+                        responseInbox,
+                        listInbox,
+                        probeInboxPrefix + "*"),
+                this::onMessage);
+        link.whenConnected(onConnected);
         worker.start();
     }
 
@@ -158,12 +164,12 @@ public final class NatsRegistry implements Registry {
         var json = ServiceJson.write(action, service);
         link.ifConnected(
                 connection -> {
-                    connection.publish(WATCH, responses, json);
+                    connection.publish(WATCH, responseInbox, json);
                     connection.publish(duplicate(WATCH_OLD).data(json).build());
                 });
     }
 
-    private static void ask(Connection connection, String inbox, byte[] query) {
+    private static void sendQuery(Connection connection, String inbox, byte[] query) {
         connection.publish(QUERY, inbox, query);
         connection.publish(duplicate(QUERY_OLD).replyTo(inbox).data(query).build());
     }
@@ -209,9 +215,9 @@ public final class NatsRegistry implements Registry {
         if (isQueryDue(name)) {
             try {
                 search(name);
-            } catch (Unreachable away) {
+            } catch (Unreachable unreachable) {
                 if (known(name).isEmpty()) {
-                    throw away;
+                    throw unreachable;
                 }
             }
         }
@@ -224,8 +230,8 @@ public final class NatsRegistry implements Registry {
 
     private synchronized boolean isQueryDue(String name) {
         var known = follow(name);
-        var isLongAgo = ticker.nanos() - known.askedNanos >= EMPTY.toNanos();
-        return !known.isAsked || (known.isEmpty() && isLongAgo);
+        var isStale = ticker.nanos() - known.queriedNanos >= EMPTY_RESULT_TTL.toNanos();
+        return !known.isQueried || (known.isEmpty() && isStale);
     }
 
     private void search(String name) {
@@ -233,34 +239,37 @@ public final class NatsRegistry implements Registry {
         synchronized (this) {
             requireOpen();
             var known = follow(name);
-            ask(connection, known);
-            var isHere = own.keySet().stream().anyMatch(each -> each.service().equals(name));
+            sendQuery(connection, known);
+            var hasOwnNode = own.keySet().stream().anyMatch(each -> each.service().equals(name));
             await(
-                    known.askedNanos,
-                    () -> isHere ? Math.max(known.askedNanos, known.heardNanos) : known.heardNanos);
-            if (known.isEmpty() && !isHere && !link.isConnected()) {
+                    known.queriedNanos,
+                    () ->
+                            hasOwnNode
+                                    ? Math.max(known.queriedNanos, known.respondedNanos)
+                                    : known.respondedNanos);
+            if (known.isEmpty() && !hasOwnNode && !link.isConnected()) {
                 throw new Unreachable(
                         "the connection to NATS broke while nodes of " + name + " were looked up");
             }
         }
     }
 
-    private void ask(Connection connection, ServiceNodes known) {
-        known.asked(ticker.nanos());
-        ask(connection, responses, ServiceJson.query(known.name));
+    private void sendQuery(Connection connection, ServiceNodes known) {
+        known.querySent(ticker.nanos());
+        sendQuery(connection, responseInbox, ServiceJson.query(known.name));
     }
 
     /**
      * Waits until no more responses follow, or for the whole time limit when there are none.
      *
-     * @param heard the time of the last response
+     * @param lastResponseNanos the time of the last response
      */
-    private void await(long began, LongSupplier heard) {
+    private void await(long began, LongSupplier lastResponseNanos) {
         while (!closed) {
-            var last = heard.getAsLong();
-            var whole = began + responseWait.toNanos();
-            var isAnswered = last - began >= 0;
-            var end = isAnswered ? Math.min(whole, last + QUIET.toNanos()) : whole;
+            var last = lastResponseNanos.getAsLong();
+            var deadline = began + responseWait.toNanos();
+            var hasResponse = last - began >= 0;
+            var end = hasResponse ? Math.min(deadline, last + QUIET_PERIOD.toNanos()) : deadline;
             var left = end - ticker.nanos();
             if (left <= 0) {
                 return;
@@ -289,7 +298,7 @@ public final class NatsRegistry implements Registry {
             var listed = new TreeSet<String>();
             listings.put(Thread.currentThread(), listed);
             try {
-                ask(connection, lists, ServiceJson.query());
+                sendQuery(connection, listInbox, ServiceJson.query());
                 await(ticker.nanos(), () -> Long.MIN_VALUE / 2 + ticker.nanos());
             } finally {
                 listings.remove(Thread.currentThread());
@@ -303,7 +312,7 @@ public final class NatsRegistry implements Registry {
     public synchronized Watch watch(String name) {
         requireOpen();
         var known = follow(name);
-        var isNew = !known.isAsked;
+        var isNew = !known.isQueried;
         var watch = new SnapshotWatch(ended -> unwatched(name, ended));
         known.watches.add(watch);
         if (!isNew || !link.isConnected()) {
@@ -318,11 +327,11 @@ public final class NatsRegistry implements Registry {
     private void begin(String name, SnapshotWatch watch) {
         try {
             watch.offer(lookup(name));
-        } catch (RuntimeException unanswered) {
+        } catch (RuntimeException failure) {
             LOG.log(
                     Level.DEBUG,
                     "a watch of " + name + " begins with the known nodes, because a look-up failed",
-                    unanswered);
+                    failure);
             synchronized (this) {
                 watch.offer(snapshot(follow(name)));
             }
@@ -331,7 +340,7 @@ public final class NatsRegistry implements Registry {
 
     @Override
     public Optional<String> host() {
-        return link.seesUsAt();
+        return link.localAddress();
     }
 
     private synchronized void unwatched(String name, SnapshotWatch watch) {
@@ -349,12 +358,12 @@ public final class NatsRegistry implements Registry {
     }
 
     private List<Service> snapshot(ServiceNodes known) {
-        var here =
+        var ownNodes =
                 own.entrySet().stream()
                         .filter(each -> each.getKey().service().equals(known.name))
                         .map(each -> MicroForm.restored(each.getValue()))
                         .toList();
-        return known.snapshot(here);
+        return known.snapshot(ownNodes);
     }
 
     private void notifyWatches(String name) {
@@ -367,29 +376,30 @@ public final class NatsRegistry implements Registry {
     }
 
     /** Receives all messages, on the library's thread. */
-    private synchronized void heard(Message message) {
+    private synchronized void onMessage(Message message) {
         var subject = message.getSubject();
-        if (closed || !MessageEncoding.field(message, DUPLICATE).isEmpty()) {
+        if (closed || !MessageEncoding.controlHeader(message, DUPLICATE).isEmpty()) {
             return;
         }
-        if (subject.startsWith(absences) && isWithoutSubscriber(message)) {
-            absent(lastWord(subject));
+        if (subject.startsWith(probeInboxPrefix) && isWithoutSubscriber(message)) {
+            removeCrashed(lastToken(subject));
             return;
         }
         if (message.isStatusMessage() || message.getData().length == 0) {
             return;
         }
         if (subject.equals(QUERY) || subject.equals(QUERY_OLD)) {
-            ServiceJson.readSaying(message.getData()).ifPresent(asked -> respond(message, asked));
+            ServiceJson.readMessage(message.getData()).ifPresent(query -> respond(message, query));
         } else if (subject.equals(WATCH) || subject.equals(WATCH_OLD)) {
-            ServiceJson.readSaying(message.getData())
-                    .ifPresent(saying -> changed(saying, home(message)));
-        } else if (subject.equals(lists)) {
+            ServiceJson.readMessage(message.getData())
+                    .ifPresent(change -> changed(change, senderInbox(message)));
+        } else if (subject.equals(listInbox)) {
             MicroJson.read(message.getData())
                     .ifPresent(
                             service -> listings.values().forEach(each -> each.add(service.name())));
         } else {
-            MicroJson.read(message.getData()).ifPresent(service -> present(service, home(message)));
+            MicroJson.read(message.getData())
+                    .ifPresent(service -> addNodes(service, senderInbox(message)));
         }
     }
 
@@ -398,53 +408,55 @@ public final class NatsRegistry implements Registry {
     }
 
     /** The inbox of the program that sent a message. */
-    private static String home(Message message) {
+    private static String senderInbox(Message message) {
         var to = message.getReplyTo();
-        return to == null || lastWord(to).isEmpty() ? "" : to;
+        return to == null || lastToken(to).isEmpty() ? "" : to;
     }
 
-    private static String lastWord(String subject) {
+    private static String lastToken(String subject) {
         return subject.substring(subject.lastIndexOf('.') + 1);
     }
 
-    private void absent(String home) {
+    private void removeCrashed(String inbox) {
         for (var known : followed.values()) {
-            if (known.unsubscribed(each -> lastWord(each).equals(home))) {
+            if (known.removeUnsubscribed(each -> lastToken(each).equals(inbox))) {
                 notifyWatches(known.name);
             }
         }
     }
 
-    private void respond(Message message, ServiceJson.Saying asked) {
+    private void respond(Message message, ServiceJson.RegistryMessage query) {
         var to = message.getReplyTo();
-        if (to == null || to.equals(responses) || to.equals(lists)) {
+        if (to == null || to.equals(responseInbox) || to.equals(listInbox)) {
             return;
         }
         for (var service : own.values()) {
-            if (asked.action().equals(ServiceJson.LIST)
-                    || (asked.action().equals(ServiceJson.GET)
-                            && asked.service().name().equals(service.name()))) {
-                link.ifConnected(there -> there.publish(to, responses, MicroJson.write(service)));
+            if (query.action().equals(ServiceJson.LIST)
+                    || (query.action().equals(ServiceJson.GET)
+                            && query.service().name().equals(service.name()))) {
+                link.ifConnected(
+                        connection ->
+                                connection.publish(to, responseInbox, MicroJson.write(service)));
             }
         }
     }
 
-    private void changed(ServiceJson.Saying saying, String home) {
-        if (saying.action().equals(ServiceJson.DELETE)) {
-            var known = followed.get(saying.service().name());
+    private void changed(ServiceJson.RegistryMessage change, String inbox) {
+        if (change.action().equals(ServiceJson.DELETE)) {
+            var known = followed.get(change.service().name());
             if (known != null) {
-                known.left(saying.service());
+                known.remove(change.service());
                 notifyWatches(known.name);
             }
         } else {
-            present(saying.service(), home);
+            addNodes(change.service(), inbox);
         }
     }
 
-    private void present(Service service, String home) {
+    private void addNodes(Service service, String inbox) {
         var known = followed.get(service.name());
         if (known != null) {
-            known.heard(service.withNodes(others(service)), home, ticker.nanos());
+            known.update(service.withNodes(others(service)), inbox, ticker.nanos());
             notifyWatches(known.name);
         }
     }
@@ -457,18 +469,21 @@ public final class NatsRegistry implements Registry {
     }
 
     private void run() throws InterruptedException {
-        ticker.sleep(TURN);
+        ticker.sleep(TICK_INTERVAL);
         synchronized (this) {
             if (!closed) {
-                link.ifConnected(this::turn);
+                link.ifConnected(this::tick);
             }
         }
     }
 
-    private void turn(Connection connection) {
+    private void tick(Connection connection) {
         var now = ticker.nanos();
         followed.values()
-                .removeIf(each -> each.watches.isEmpty() && now - each.usedNanos >= IDLE.toNanos());
+                .removeIf(
+                        each ->
+                                each.watches.isEmpty()
+                                        && now - each.usedNanos >= IDLE_TIMEOUT.toNanos());
         for (var known : followed.values()) {
             if (now - known.nextNanos >= 0) {
                 refresh(connection, known, now);
@@ -478,14 +493,19 @@ public final class NatsRegistry implements Registry {
 
     /** Removes nodes that did not respond to the last query, and sends the next one. */
     private void refresh(Connection connection, ServiceNodes known, long now) {
-        if (known.isAsked) {
-            known.counted(now, refresh, now - graceEndNanos >= 0);
+        if (known.isQueried) {
+            known.countMisses(now, refresh, now - graceEndNanos >= 0);
             notifyWatches(known.name);
         }
         if (now - known.nextNanos >= 0) {
-            ask(connection, known);
-            known.silentHomes()
-                    .forEach(home -> connection.publish(home, absences + lastWord(home), NOTHING));
+            sendQuery(connection, known);
+            known.silentInboxes()
+                    .forEach(
+                            inbox ->
+                                    connection.publish(
+                                            inbox,
+                                            probeInboxPrefix + lastToken(inbox),
+                                            EMPTY_BODY));
         }
     }
 
@@ -507,7 +527,7 @@ public final class NatsRegistry implements Registry {
             own.clear();
             notifyAll();
         }
-        link.forget(again);
+        link.forget(onConnected);
         worker.close();
         link.close();
     }

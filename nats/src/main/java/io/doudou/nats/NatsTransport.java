@@ -31,24 +31,24 @@ import java.util.random.RandomGenerator;
 public final class NatsTransport implements Transport {
 
     /** Header: the time limit of the caller in nanoseconds. */
-    static final String TIMEOUT = MessageEncoding.OURS + "Timeout";
+    static final String TIMEOUT = MessageEncoding.DOUDOU_PREFIX + "Timeout";
 
     /** Header: the error with which the called node failed. */
-    static final String FAILED = MessageEncoding.OURS + "Failed";
+    static final String FAILED = MessageEncoding.DOUDOU_PREFIX + "Failed";
 
     /** Header: why a call was refused. */
-    static final String REFUSED = MessageEncoding.OURS + "Refused";
+    static final String REFUSED = MessageEncoding.DOUDOU_PREFIX + "Refused";
 
     /** Header: the request only tests whether the address has a listener. */
-    static final String ASKED = MessageEncoding.OURS + "Asked";
+    static final String PROBE = MessageEncoding.DOUDOU_PREFIX + "Asked";
 
     /** Header: the request opens a bidirectional stream, and this is the caller's subject. */
-    static final String OPENS = MessageEncoding.OURS + "Opens";
+    static final String OPENS = MessageEncoding.DOUDOU_PREFIX + "Opens";
 
     /** Header: the stream is open, and this is the subject of the called node. */
-    static final String OPENED = MessageEncoding.OURS + "Opened";
+    static final String OPENED = MessageEncoding.DOUDOU_PREFIX + "Opened";
 
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ServerConnection link;
     private final Requests requests;
@@ -72,11 +72,11 @@ public final class NatsTransport implements Transport {
                         settings, PluginOptions.TRANSPORT_ADDRESS, "transport", ticker);
         this.requests = new Requests(link, ticker);
         this.lateNodes =
-                new LateNodes(() -> !closed && link.isBackFor(LateNodes.RETURN_MAX), ticker);
+                new LateNodes(() -> !closed && link.isRestoredWithin(LateNodes.RETURN_MAX), ticker);
         this.form = settings.get(NatsOptions.FORM);
         this.ticker = ticker;
         this.random = random;
-        this.streams = new BidiStreams(link, nameless(), ticker);
+        this.streams = new BidiStreams(link, randomAddress(), ticker);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class NatsTransport implements Transport {
     @Override
     public Arrivals listen(String address, Answerer answerer) {
         requireOpen();
-        var name = address.isEmpty() ? nameless() : address;
+        var name = address.isEmpty() ? randomAddress() : address;
         if (!Subjects.of(name).equals(name)) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid subject of NATS");
         }
@@ -111,7 +111,7 @@ public final class NatsTransport implements Transport {
         return arrivals;
     }
 
-    private String nameless() {
+    private String randomAddress() {
         return "doudou." + new UUID(random.nextLong(), random.nextLong());
     }
 
@@ -123,8 +123,8 @@ public final class NatsTransport implements Transport {
     private boolean isTaken(String name) {
         try {
             requests.send(
-                    MessageEncoding.write(name, Message.of(""), Map.of(ASKED, "true")).build(),
-                    ASK_LIMIT);
+                    MessageEncoding.write(name, Message.of(""), Map.of(PROBE, "true")).build(),
+                    PROBE_TIMEOUT);
             return true;
         } catch (Unreachable noResponders) {
             return false;
@@ -141,11 +141,11 @@ public final class NatsTransport implements Transport {
 
     private io.nats.client.Message request(String address, NatsMessage outgoing, Duration limit) {
         var response = lateNodes.call(limit, left -> requests.send(outgoing, left));
-        var refusal = MessageEncoding.field(response, REFUSED);
+        var refusal = MessageEncoding.controlHeader(response, REFUSED);
         if (!refusal.isEmpty()) {
             throw new Unreachable(address + " takes no calls: " + refusal);
         }
-        var failure = MessageEncoding.field(response, FAILED);
+        var failure = MessageEncoding.controlHeader(response, FAILED);
         if (!failure.isEmpty()) {
             throw new Unknown(address + ": the call failed there: " + failure);
         }
@@ -155,18 +155,18 @@ public final class NatsTransport implements Transport {
     @Override
     public Conversation open(String address, Message opening, Duration limit) {
         requireOpen();
-        var here = streams.begin("the bidirectional stream with " + address, () -> {});
+        var stream = streams.begin("the bidirectional stream with " + address, () -> {});
         try {
-            var outgoing = MessageEncoding.write(address, opening, Map.of(OPENS, here.subject()));
+            var outgoing = MessageEncoding.write(address, opening, Map.of(OPENS, stream.subject()));
             var response = request(address, outgoing.build(), limit);
-            var peer = MessageEncoding.field(response, OPENED);
+            var peer = MessageEncoding.controlHeader(response, OPENED);
             if (peer.isEmpty()) {
                 throw new Unknown(address + " supports calls only, not streams");
             }
-            here.setPeer(peer);
-            return here.talk();
+            stream.setPeer(peer);
+            return stream.talk();
         } catch (RuntimeException unopened) {
-            here.closed();
+            stream.closed();
             throw unopened;
         }
     }

@@ -38,8 +38,8 @@ final class PulledMessages {
     private static final Duration PULL_EXPIRY = Duration.ofSeconds(30);
 
     private static final Duration TICK_MAX = Duration.ofSeconds(1);
-    private static final Duration RETRY = Duration.ofMillis(250);
-    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int HEARTBEAT = 100;
     private static final int NO_RESPONDERS = 503;
@@ -54,23 +54,23 @@ final class PulledMessages {
     private final Terms terms;
     private final Ticker ticker;
     private final int batch;
-    private final Duration keepEvery;
+    private final Duration progressInterval;
     private final String inbox;
     private final SubjectSubscription listening;
     private final Worker worker;
     private final MessageBudget budget;
-    private final Runnable again = this::poke;
+    private final Runnable onConnected = this::wake;
 
     /** A permit wakes the worker. */
-    private final Semaphore pokes = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
 
     // Guarded by this, on which take() waits.
     private final Deque<Message> waiting = new ArrayDeque<>();
     private Optional<Message> taken = Optional.empty();
-    private int asked;
-    private long askedBytes;
+    private int requested;
+    private long requestedBytes;
     private int seenGeneration;
-    private long askedUntilNanos;
+    private long pullExpiryNanos;
     private boolean leaving;
 
     /** Whether the next message alone may exceed the byte limit of a pull request. */
@@ -80,7 +80,7 @@ final class PulledMessages {
     private boolean isLost;
 
     // Confined to the worker.
-    private long keepNanos;
+    private long nextProgressNanos;
     private boolean isFailing;
 
     /**
@@ -104,24 +104,25 @@ final class PulledMessages {
         this.budget = budget;
         this.ticker = ticker;
         this.batch = Math.min(terms.waitingMax(), BATCH_MAX);
-        this.keepEvery = streams.acknowledgeWait().dividedBy(3);
+        this.progressInterval = streams.acknowledgeWait().dividedBy(3);
         this.seenGeneration = link.generation();
-        this.isLost = streams.isAwaited(name);
+        this.isLost = streams.isPending(name);
         this.inbox = link.inbox();
         this.listening = link.listen(SubjectSubscription.Terms.all(inbox), this::arrived);
-        this.worker = link.workers().create("nats-pull-" + topic, this::work).atEnd(this::giveBack);
+        this.worker =
+                link.workers().create("nats-pull-" + topic, this::work).atEnd(this::returnBuffered);
     }
 
     void begin() {
-        link.whenConnected(again);
+        link.whenConnected(onConnected);
         worker.start();
     }
 
     /** Waits for the next message; empty after {@link #leave}. */
     synchronized Optional<Message> take() throws InterruptedException {
         taken = Optional.empty();
-        if (asked <= 0 && isFew()) {
-            poke();
+        if (requested <= 0 && isLow()) {
+            wake();
         }
         while (waiting.isEmpty() && !leaving) {
             wait();
@@ -151,13 +152,13 @@ final class PulledMessages {
             leaving = true;
             notifyAll();
         }
-        link.forget(again);
-        streams.ended(name);
+        link.forget(onConnected);
+        streams.clearPending(name);
         worker.close();
     }
 
-    private void poke() {
-        pokes.release();
+    private void wake() {
+        wakeUps.release();
     }
 
     private void work() throws InterruptedException {
@@ -165,19 +166,19 @@ final class PulledMessages {
             if (isLost()) {
                 restore();
             }
-            if (isToAsk()) {
-                ask(streams.of(topic));
+            if (shouldPull()) {
+                pull(streams.of(topic));
             }
-            keep();
+            markInProgress();
             noteSuccess();
-        } catch (ServiceException away) {
-            noteFailure(away);
-            ticker.sleep(RETRY);
+        } catch (ServiceException unreachable) {
+            noteFailure(unreachable);
+            ticker.sleep(RETRY_PAUSE);
             return;
         }
-        var tick = keepEvery.compareTo(TICK_MAX) < 0 ? keepEvery : TICK_MAX;
-        if (pokes.tryAcquire(tick.toNanos(), TimeUnit.NANOSECONDS)) {
-            pokes.drainPermits();
+        var tick = progressInterval.compareTo(TICK_MAX) < 0 ? progressInterval : TICK_MAX;
+        if (wakeUps.tryAcquire(tick.toNanos(), TimeUnit.NANOSECONDS)) {
+            wakeUps.drainPermits();
         }
     }
 
@@ -211,50 +212,50 @@ final class PulledMessages {
      * checked after each reconnect, and when a pull request gets no response.
      */
     private synchronized boolean isLost() {
-        var isUnanswered = asked > 0 && ticker.nanos() - askedUntilNanos >= 0;
+        var isUnanswered = requested > 0 && ticker.nanos() - pullExpiryNanos >= 0;
         isLost |= isUnanswered || seenGeneration != link.generation();
         return isLost && link.isConnected();
     }
 
     /** Recreates the consumer if it is missing. */
     private void restore() throws InterruptedException {
-        ticker.sleep(RETRY);
+        ticker.sleep(RETRY_PAUSE);
         var generation = link.generation();
         streams.forget(topic);
-        streams.consume(topic, name, terms);
+        streams.createConsumer(topic, name, terms);
         synchronized (this) {
             isLost = false;
-            asked = 0;
+            requested = 0;
             seenGeneration = generation;
         }
     }
 
-    private synchronized boolean isToAsk() {
-        return asked <= 0 && !isLost && !leaving && isFew() && link.isConnected();
+    private synchronized boolean shouldPull() {
+        return requested <= 0 && !isLost && !leaving && isLow() && link.isConnected();
     }
 
-    private boolean isFew() {
+    private boolean isLow() {
         return waiting.size() <= batch / 2 && budget.hasRoom(waiting.isEmpty());
     }
 
-    private void ask(String stream) {
+    private void pull(String stream) {
         var until = ticker.nanos() + PULL_EXPIRY.plus(TICK_MAX).toNanos();
-        asked(isLarge() ? 1 : batch, until);
-        var isAsked = false;
+        setRequested(isLarge() ? 1 : batch, until);
+        var isSent = false;
         try {
             link.publishNow(pullRequest(stream));
-            isAsked = true;
+            isSent = true;
         } finally {
-            if (!isAsked) {
-                asked(0, until);
+            if (!isSent) {
+                setRequested(0, until);
             }
         }
     }
 
-    private synchronized void asked(int messages, long untilNanos) {
-        asked = messages;
-        askedBytes = budget.aheadMax();
-        askedUntilNanos = untilNanos;
+    private synchronized void setRequested(int messages, long untilNanos) {
+        requested = messages;
+        requestedBytes = budget.aheadMax();
+        pullExpiryNanos = untilNanos;
     }
 
     private NatsMessage pullRequest(String stream) {
@@ -280,9 +281,9 @@ final class PulledMessages {
             statusReceived(next.getStatus().getCode());
         } else {
             var bytes = next.consumeByteCount();
-            askedBytes -= bytes;
+            requestedBytes -= bytes;
             // The servers send no status when the byte limit is reached exactly.
-            asked = askedBytes > 0 ? asked - 1 : 0;
+            requested = requestedBytes > 0 ? requested - 1 : 0;
             isLarge = false;
             budget.count(bytes);
             waiting.addLast(next);
@@ -294,9 +295,9 @@ final class PulledMessages {
     private void statusReceived(int status) {
         if (status != HEARTBEAT) {
             isLost |= status == NO_RESPONDERS;
-            isLarge = status == CONFLICT && asked == batch;
-            asked = 0;
-            poke();
+            isLarge = status == CONFLICT && requested == batch;
+            requested = 0;
+            wake();
         }
     }
 
@@ -304,18 +305,21 @@ final class PulledMessages {
     void reply(Message to, ServerConnection.Reply reply) {
         try {
             link.reply(to, reply);
-        } catch (Unreachable away) {
-            LOG.log(Level.DEBUG, topic + ": could not acknowledge or return a message", away);
+        } catch (Unreachable unreachable) {
+            LOG.log(
+                    Level.DEBUG,
+                    topic + ": could not acknowledge or return a message",
+                    unreachable);
         }
     }
 
     /** Marks held messages as in progress, so that the servers do not redeliver them. */
-    private void keep() {
+    private void markInProgress() {
         var now = ticker.nanos();
-        if (now - keepNanos < 0 || !link.isConnected()) {
+        if (now - nextProgressNanos < 0 || !link.isConnected()) {
             return;
         }
-        keepNanos = now + keepEvery.toNanos();
+        nextProgressNanos = now + progressInterval.toNanos();
         for (var message : held()) {
             link.reply(message, ServerConnection.Reply.IN_PROGRESS);
         }
@@ -327,9 +331,9 @@ final class PulledMessages {
         return held;
     }
 
-    private void giveBack() throws InterruptedException {
+    private void returnBuffered() throws InterruptedException {
         link.forget(listening);
-        listening.drain(LEAVE_LIMIT);
+        listening.drain(DRAIN_TIMEOUT);
         synchronized (this) {
             for (var each : waiting) {
                 budget.giveBack(each.consumeByteCount());

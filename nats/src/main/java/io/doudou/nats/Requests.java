@@ -42,20 +42,21 @@ final class Requests {
      */
     Message send(Message request, Duration limit) {
         var began = ticker.nanos();
-        var over = link.connection(limit);
+        var connection = link.connection(limit);
         link.requireSize(request);
-        var answer = over.requestWithTimeout(request, limit);
+        var response = connection.requestWithTimeout(request, limit);
         var key = new Object();
-        waiting.put(key, answer);
+        waiting.put(key, response);
         try {
             if (!link.isConnected()) {
                 throw broken();
             }
             var left = limit.toNanos() - (ticker.nanos() - began);
-            return answer.get(left, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | CancellationException late) {
+            return response.get(left, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | CancellationException timedOut) {
             throw new Unknown(
-                    request.getSubject() + ": no response within " + Durations.format(limit), late);
+                    request.getSubject() + ": no response within " + Durations.format(limit),
+                    timedOut);
         } catch (ExecutionException failed) {
             throw failure(request.getSubject(), failed.getCause());
         } catch (InterruptedException stopped) {
@@ -63,7 +64,7 @@ final class Requests {
             throw new Cancelled(request.getSubject() + ": interrupted", stopped);
         } finally {
             waiting.remove(key);
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 

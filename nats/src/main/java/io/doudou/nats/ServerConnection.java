@@ -51,13 +51,13 @@ final class ServerConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ServerConnection.class.getName());
 
     /** The pause between attempts to connect; short, because an attempt is cheap. */
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     /**
      * How often to check whether the library has closed the connection. It reports that, too, but
      * maybe late.
      */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Pattern ENCRYPTED = Pattern.compile("(^|[,\\s])tls://");
 
@@ -97,26 +97,29 @@ final class ServerConnection implements AutoCloseable {
     /**
      * Starts connecting in the background.
      *
-     * @param general the option with the addresses when {@code GDD_NATS_SERVERS} is not set
-     * @param user the purpose of the connection, which the servers show in its name
+     * @param fallbackOption the option with the addresses when {@code GDD_NATS_SERVERS} is not set
+     * @param purpose the purpose of the connection, which the servers show in its name
      */
     static ServerConnection open(
-            Settings settings, Option<String> general, String user, Ticker ticker) {
+            Settings settings, Option<String> fallbackOption, String purpose, Ticker ticker) {
         var link =
                 new ServerConnection(
-                        settings, settings.get(NatsOptions.SERVERS, general), user, ticker);
+                        settings,
+                        settings.get(NatsOptions.SERVERS, fallbackOption),
+                        purpose,
+                        ticker);
         link.connecting.start();
         link.workers.create("nats-resumption", link::notifyListeners).start();
         return link;
     }
 
-    private ServerConnection(Settings settings, String servers, String user, Ticker ticker) {
+    private ServerConnection(Settings settings, String servers, String purpose, Ticker ticker) {
         this.servers = Setting.withoutLogins(servers);
         this.timeout = settings.get(NatsOptions.CONNECT_TIMEOUT);
         this.ticker = ticker;
         this.isEncrypted =
                 ENCRYPTED.matcher(servers).find() || !settings.get(NatsOptions.TRUST).isBlank();
-        this.options = options(settings, servers, user);
+        this.options = options(settings, servers, purpose);
         this.workers = new Workers(ticker);
         this.connecting = workers.create("nats-connection", this::connect);
     }
@@ -126,17 +129,17 @@ final class ServerConnection implements AutoCloseable {
         return workers;
     }
 
-    private Options options(Settings settings, String servers, String user) {
+    private Options options(Settings settings, String servers, String purpose) {
         var builder =
                 new Options.Builder()
                         .servers(servers.split("\\s*,\\s*"))
-                        .connectionName("doudou-" + user)
+                        .connectionName("doudou-" + purpose)
                         .connectionTimeout(timeout)
                         .maxReconnects(-1)
-                        .reconnectWait(RETRY)
-                        .reconnectJitter(RETRY)
+                        .reconnectWait(RETRY_PAUSE)
+                        .reconnectJitter(RETRY_PAUSE)
                         .reportNoResponders()
-                        .connectionListener(this::happened)
+                        .connectionListener(this::onEvent)
                         .errorListener(new Errors());
         if (isEncrypted) {
             builder.sslContext(Trust.context(settings, NatsOptions.TRUST));
@@ -165,7 +168,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     private void connect() throws InterruptedException {
-        awaitNeed();
+        awaitClosed();
         open();
     }
 
@@ -173,33 +176,33 @@ final class ServerConnection implements AutoCloseable {
      * Waits until there is no connection, or the library has closed it. It restores broken ones
      * itself.
      */
-    private synchronized void awaitNeed() throws InterruptedException {
+    private synchronized void awaitClosed() throws InterruptedException {
         while (connection != null && connection.getStatus() != Connection.Status.CLOSED) {
-            wait(LOOK.toMillis());
+            wait(POLL_INTERVAL.toMillis());
         }
     }
 
     private void open() throws InterruptedException {
         try {
             var opened = Nats.connect(options);
-            if (!isTaken(opened)) {
+            if (!tryAdopt(opened)) {
                 opened.close();
             } else if (generation > 1) {
                 LOG.log(Level.INFO, "connected to NATS at {0} again", servers);
             }
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             // The message of the library has the addresses with their credentials.
-            failed(Setting.withoutLogins(String.valueOf(away.getMessage())));
-            ticker.sleep(RETRY);
+            failed(Setting.withoutLogins(String.valueOf(unreachable.getMessage())));
+            ticker.sleep(RETRY_PAUSE);
         }
     }
 
     /** Starts to use a new connection; false when this was closed in the meantime. */
-    private synchronized boolean isTaken(Connection opened) {
+    private synchronized boolean tryAdopt(Connection opened) {
         if (closed) {
             return false;
         }
-        subscriptions.forEach(each -> each.on(opened));
+        subscriptions.forEach(each -> each.subscribeOn(opened));
         connection = opened;
         connected = opened.getStatus() == Connection.Status.CONNECTED;
         began();
@@ -223,7 +226,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     @SuppressWarnings("deprecation") // The newer method has the same information.
-    private void happened(Connection from, ConnectionListener.Events event) {
+    private void onEvent(Connection from, ConnectionListener.Events event) {
         switch (event) {
             case DISCONNECTED, CLOSED -> broken(from);
             case RECONNECTED -> restored(from);
@@ -265,9 +268,9 @@ final class ServerConnection implements AutoCloseable {
         try {
             whenConnected.forEach(Runnable::run);
             notifiedGeneration = next;
-        } catch (ServiceException away) {
-            LOG.log(Level.DEBUG, "NATS went away again", away);
-            ticker.sleep(RETRY);
+        } catch (ServiceException unreachable) {
+            LOG.log(Level.DEBUG, "NATS went away again", unreachable);
+            ticker.sleep(RETRY_PAUSE);
         }
     }
 
@@ -283,7 +286,7 @@ final class ServerConnection implements AutoCloseable {
             SubjectSubscription.Terms terms, MessageHandler handler) {
         var listening = new SubjectSubscription(terms, handler);
         if (connection != null && connection.getStatus() != Connection.Status.CLOSED) {
-            listening.on(connection);
+            listening.subscribeOn(connection);
         }
         subscriptions.add(listening);
         return listening;
@@ -324,12 +327,12 @@ final class ServerConnection implements AutoCloseable {
     }
 
     /** Whether the connection was restored less than this long ago. */
-    boolean isBackFor(Duration atMost) {
-        return connected && generation > 1 && ticker.nanos() - beganNanos < atMost.toNanos();
+    boolean isRestoredWithin(Duration maxDuration) {
+        return connected && generation > 1 && ticker.nanos() - beganNanos < maxDuration.toNanos();
     }
 
     /** The local address on the route to a server; empty when both are on one machine. */
-    Optional<String> seesUsAt() {
+    Optional<String> localAddress() {
         return options.getServers().stream()
                 .flatMap(server -> OwnAddress.seenBy(server.getHost(), server.getPort()).stream())
                 .map(OwnAddress::text)
@@ -350,10 +353,10 @@ final class ServerConnection implements AutoCloseable {
 
     /** Whether the servers can be reached and refuse the login. */
     synchronized boolean isRefused() {
-        return !connected && isAboutLogin();
+        return !connected && isAuthError();
     }
 
-    private boolean isAboutLogin() {
+    private boolean isAuthError() {
         return lastError.toLowerCase(Locale.ROOT).startsWith("auth");
     }
 
@@ -367,15 +370,15 @@ final class ServerConnection implements AutoCloseable {
         return connection(timeout);
     }
 
-    Connection connection(Duration atMost) {
+    Connection connection(Duration maxDuration) {
         // Every message needs it, so publishers do not wait for each other here.
         var isUsable = connected;
         var present = connection;
-        return isUsable && present != null ? present : awaitConnection(atMost);
+        return isUsable && present != null ? present : awaitConnection(maxDuration);
     }
 
-    private synchronized Connection awaitConnection(Duration atMost) {
-        var end = ticker.nanos() + Math.min(atMost.toNanos(), timeout.toNanos());
+    private synchronized Connection awaitConnection(Duration maxDuration) {
+        var end = ticker.nanos() + Math.min(maxDuration.toNanos(), timeout.toNanos());
         while (!connected && !closed) {
             var left = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
             if (left <= 0) {
@@ -452,14 +455,14 @@ final class ServerConnection implements AutoCloseable {
     }
 
     private String remedy() {
-        if (isAboutLogin()) {
+        if (isAuthError()) {
             return " (%s): see GDD_NATS_USER, GDD_NATS_TOKEN or GDD_NATS_CREDENTIALS"
                     .formatted(lastError);
         }
         return isEncrypted ? "; is its certificate one that GDD_NATS_TRUST trusts?" : "";
     }
 
-    private synchronized boolean isNew(String next) {
+    private synchronized boolean recordError(String next) {
         var isNew = !next.equals(lastError);
         lastError = next;
         return isNew;
@@ -472,13 +475,13 @@ final class ServerConnection implements AutoCloseable {
      * @throws Unreachable when there is no connection
      */
     void requireSize(Message message) {
-        var most = connection(Duration.ZERO).getMaxPayload();
+        var maxPayload = connection(Duration.ZERO).getMaxPayload();
         var headers = message.getHeaders();
         var size = message.getData().length + (headers == null ? 0 : headers.serializedLength());
-        if (most > 0 && size > most) {
+        if (maxPayload > 0 && size > maxPayload) {
             throw new IllegalArgumentException(
                     "the message has %s bytes, but NATS at %s takes %s: raise its max_payload"
-                            .formatted(size, servers, most));
+                            .formatted(size, servers, maxPayload));
         }
     }
 
@@ -500,8 +503,11 @@ final class ServerConnection implements AutoCloseable {
             try {
                 // Sends buffered messages, such as acknowledgements, before the end.
                 last.flush(timeout);
-            } catch (TimeoutException away) {
-                LOG.log(Level.DEBUG, "NATS did not confirm the last messages before closing", away);
+            } catch (TimeoutException unreachable) {
+                LOG.log(
+                        Level.DEBUG,
+                        "NATS did not confirm the last messages before closing",
+                        unreachable);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
@@ -525,7 +531,7 @@ final class ServerConnection implements AutoCloseable {
     private final class Errors implements ErrorListener {
         @Override
         public void errorOccurred(Connection from, String error) {
-            var level = isNew(error) ? Level.WARNING : Level.DEBUG;
+            var level = recordError(error) ? Level.WARNING : Level.DEBUG;
             LOG.log(level, "NATS at {0} reports: {1}", servers, error);
         }
 

@@ -32,21 +32,21 @@ final class ServiceJson {
     /** Action: queries all services. */
     static final String LIST = "list";
 
-    private static final JsonFields SAYING =
+    private static final JsonFields FIELDS =
             JsonFields.none().optional("Action", "action").optional("Service", "service");
 
-    private static final JsonCodec<Saying> SAYINGS =
-            JsonCodec.of(ServiceJson::readSaying, ServiceJson::writeSaying);
+    private static final JsonCodec<RegistryMessage> CODEC =
+            JsonCodec.of(ServiceJson::readMessage, ServiceJson::writeMessage);
 
     private static final Service NONE = Service.of("", List.of());
 
     private ServiceJson() {}
 
     /** A change or a query. */
-    record Saying(String action, Service service) {}
+    record RegistryMessage(String action, Service service) {}
 
     static byte[] write(String action, Service service) {
-        return JsonWriter.write(SAYINGS, new Saying(action, service));
+        return JsonWriter.write(CODEC, new RegistryMessage(action, service));
     }
 
     /** A query for one service. */
@@ -60,31 +60,31 @@ final class ServiceJson {
     }
 
     /** Empty when the JSON is invalid. */
-    static Optional<Saying> readSaying(byte[] json) {
+    static Optional<RegistryMessage> readMessage(byte[] json) {
         var problems = new Problems();
-        var saying = JsonReader.read(json, "registry", SAYINGS, problems);
-        return problems.count() == 0 ? Optional.of(saying) : Optional.empty();
+        var message = JsonReader.read(json, "registry", CODEC, problems);
+        return problems.count() == 0 ? Optional.of(message) : Optional.empty();
     }
 
-    private static void writeSaying(JsonWriter out, Saying saying) {
+    private static void writeMessage(JsonWriter out, RegistryMessage message) {
         out.beginObject();
-        out.name(SAYING, 0);
-        out.value(saying.action());
-        out.name(SAYING, 1);
-        MicroJson.CODEC.write(out, saying.service());
+        out.name(FIELDS, 0);
+        out.value(message.action());
+        out.name(FIELDS, 1);
+        MicroJson.CODEC.write(out, message.service());
         out.endObject();
     }
 
-    private static Saying readSaying(JsonReader in) {
+    private static RegistryMessage readMessage(JsonReader in) {
         var action = "";
         var service = NONE;
-        var object = in.object(SAYING);
+        var object = in.object(FIELDS);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
                 case 0 -> action = in.string();
                 default -> service = in.takeNull() ? NONE : MicroJson.CODEC.read(in);
             }
         }
-        return new Saying(action, service);
+        return new RegistryMessage(action, service);
     }
 }

@@ -27,25 +27,25 @@ final class ServiceNodes {
     /** How long a node may take to respond to a query. */
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final int SILENCES_MAX = 3;
+    private static final int MISSES_MAX = 3;
 
     private static final int NODES_MAX = 10_000;
 
     final String name;
     final Set<SnapshotWatch> watches = new HashSet<>();
 
-    private final Map<String, Seen> nodes = new LinkedHashMap<>();
+    private final Map<String, KnownNode> nodes = new LinkedHashMap<>();
 
     /** When this process last used the service. */
     long usedNanos;
 
-    /** When the last query was sent; valid only if {@link #isAsked}. */
-    long askedNanos;
+    /** When the last query was sent; valid only if {@link #isQueried}. */
+    long queriedNanos;
 
-    boolean isAsked;
+    boolean isQueried;
 
     /** When a node last responded. */
-    long heardNanos;
+    long respondedNanos;
 
     /** When the next refresh is due. */
     long nextNanos;
@@ -54,20 +54,20 @@ final class ServiceNodes {
         this.name = name;
         this.usedNanos = now;
         this.nextNanos = now;
-        this.heardNanos = now - 1;
+        this.respondedNanos = now - 1;
     }
 
     /** The last announced state of a node. */
-    private static final class Seen {
+    private static final class KnownNode {
         Service announced;
 
         /** The inbox of its program; empty when unknown. */
-        String home = "";
+        String inbox = "";
 
-        long heardNanos;
-        int silences;
+        long respondedNanos;
+        int misses;
 
-        Seen(Service announced) {
+        KnownNode(Service announced) {
             this.announced = announced;
         }
     }
@@ -76,33 +76,33 @@ final class ServiceNodes {
         return nodes.isEmpty();
     }
 
-    void asked(long now) {
-        isAsked = true;
-        askedNanos = now;
+    void querySent(long now) {
+        isQueried = true;
+        queriedNanos = now;
         nextNanos = now + RESPONSE_TIMEOUT.toNanos();
     }
 
     /**
      * Adds or updates nodes.
      *
-     * @param home the inbox of their program; empty when unknown
+     * @param inbox the inbox of their program; empty when unknown
      */
-    void heard(Service service, String home, long now) {
-        heardNanos = now;
+    void update(Service service, String inbox, long now) {
+        respondedNanos = now;
         for (var node : service.nodes()) {
             if (nodes.size() < NODES_MAX || nodes.containsKey(node.id())) {
                 var announced = MicroForm.restored(service.withNodes(List.of(node)));
-                var seen = nodes.computeIfAbsent(node.id(), id -> new Seen(announced));
+                var seen = nodes.computeIfAbsent(node.id(), id -> new KnownNode(announced));
                 seen.announced = announced;
-                seen.home = home;
-                seen.heardNanos = now;
-                seen.silences = 0;
+                seen.inbox = inbox;
+                seen.respondedNanos = now;
+                seen.misses = 0;
             }
         }
     }
 
     /** Removes deregistered nodes. */
-    void left(Service service) {
+    void remove(Service service) {
         service.nodes().forEach(node -> nodes.remove(node.id()));
     }
 
@@ -112,31 +112,31 @@ final class ServiceNodes {
      * @param refresh the time until the next query if all nodes have responded
      * @param isCounting whether missed responses count at the moment
      */
-    void counted(long now, Duration refresh, boolean isCounting) {
+    void countMisses(long now, Duration refresh, boolean isCounting) {
         var isSilent = false;
         for (var seen : List.copyOf(nodes.entrySet())) {
-            if (isCounting && seen.getValue().heardNanos - askedNanos < 0) {
+            if (isCounting && seen.getValue().respondedNanos - queriedNanos < 0) {
                 isSilent = true;
-                seen.getValue().silences++;
-                if (seen.getValue().silences >= SILENCES_MAX) {
+                seen.getValue().misses++;
+                if (seen.getValue().misses >= MISSES_MAX) {
                     nodes.remove(seen.getKey());
                 }
             }
         }
-        nextNanos = isSilent ? now : askedNanos + refresh.toNanos();
+        nextNanos = isSilent ? now : queriedNanos + refresh.toNanos();
     }
 
     /** The inboxes of programs whose nodes did not respond to the last query. */
-    Set<String> silentHomes() {
+    Set<String> silentInboxes() {
         return nodes.values().stream()
-                .filter(seen -> seen.silences > 0 && !seen.home.isEmpty())
-                .map(seen -> seen.home)
+                .filter(seen -> seen.misses > 0 && !seen.inbox.isEmpty())
+                .map(seen -> seen.inbox)
                 .collect(Collectors.toSet());
     }
 
     /** Removes unresponsive nodes whose inbox has no subscriber; returns whether there were any. */
-    boolean unsubscribed(Predicate<String> home) {
-        return nodes.values().removeIf(seen -> seen.silences > 0 && home.test(seen.home));
+    boolean removeUnsubscribed(Predicate<String> isGoneInbox) {
+        return nodes.values().removeIf(seen -> seen.misses > 0 && isGoneInbox.test(seen.inbox));
     }
 
     /**

@@ -36,13 +36,13 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Streams {
 
     /** The name prefix of the streams that are created here. */
-    private static final String OURS = "doudou-";
+    private static final String NAME_PREFIX = "doudou-";
 
     /** The maximum length of a name, which the servers also use as a directory name. */
     private static final int NAME_CHARS_MAX = 150;
 
     /** How long the consumer of a subscription without a queue outlives its process. */
-    private static final Duration INACTIVE = Duration.ofMinutes(5);
+    private static final Duration INACTIVE_THRESHOLD = Duration.ofMinutes(5);
 
     private static final int NOT_FOUND = 404;
 
@@ -50,7 +50,7 @@ final class Streams {
      * How long publishing pauses after a server came back without its data, so that subscribers can
      * recreate their consumers. Without them the stream would drop the messages.
      */
-    private static final Duration SETTLING = Duration.ofSeconds(2);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     private static final Logger LOG = System.getLogger(Streams.class.getName());
 
@@ -63,10 +63,10 @@ final class Streams {
     private final Duration acknowledgeWait;
 
     /** By topic. */
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
+    private final Map<String, CachedStream> known = new ConcurrentHashMap<>();
 
     /** The topics of consumers that are created once the servers are reachable, by name. */
-    private final Map<String, String> awaited = new ConcurrentHashMap<>();
+    private final Map<String, String> pending = new ConcurrentHashMap<>();
 
     /**
      * The cached state of a stream.
@@ -75,10 +75,11 @@ final class Streams {
      * @param generation the connection on which it was seen; it may be gone after a reconnect
      * @param settledNanos when its consumers are assumed to exist
      */
-    private record Known(String name, ZonedDateTime created, int generation, long settledNanos) {
+    private record CachedStream(
+            String name, ZonedDateTime created, int generation, long settledNanos) {
 
-        Known invalidated() {
-            return new Known(name, created, -1, settledNanos);
+        CachedStream invalidated() {
+            return new CachedStream(name, created, -1, settledNanos);
         }
     }
 
@@ -111,16 +112,16 @@ final class Streams {
 
     /** Whether all consumers of a topic are assumed to exist, so that publishing is safe. */
     boolean isSettled(String topic) {
-        return !awaited.containsValue(topic) && ticker.nanos() - known(topic).settledNanos() >= 0;
+        return !pending.containsValue(topic) && ticker.nanos() - known(topic).settledNanos() >= 0;
     }
 
-    private Known known(String topic) {
+    private CachedStream known(String topic) {
         var before = known.get(topic);
         var generation = link.generation();
         if (before != null && before.generation() == generation) {
             return before;
         }
-        var found = ask(topic, management -> find(management, topic));
+        var found = call(topic, management -> find(management, topic));
         var name = found.getConfiguration().getName();
         var isLost = before != null && !before.created().equals(found.getCreateTime());
         if (isLost) {
@@ -131,26 +132,26 @@ final class Streams {
         }
         long settled = before == null ? ticker.nanos() : before.settledNanos();
         var seen =
-                new Known(
+                new CachedStream(
                         name,
                         found.getCreateTime(),
                         generation,
-                        isLost ? ticker.nanos() + SETTLING.toNanos() : settled);
+                        isLost ? ticker.nanos() + SETTLE_TIME.toNanos() : settled);
         known.put(topic, seen);
         return seen;
     }
 
     /** Blocks publishing to a topic from this process until this consumer exists or has ended. */
-    void await(String topic, String name) {
-        awaited.put(name, topic);
+    void markPending(String topic, String name) {
+        pending.put(name, topic);
     }
 
-    boolean isAwaited(String name) {
-        return awaited.containsKey(name);
+    boolean isPending(String name) {
+        return pending.containsKey(name);
     }
 
-    void ended(String name) {
-        awaited.remove(name);
+    void clearPending(String name) {
+        pending.remove(name);
     }
 
     /** Invalidates the cached stream of a topic. */
@@ -161,13 +162,13 @@ final class Streams {
     private StreamInfo find(JetStreamManagement management, String topic)
             throws IOException, JetStreamApiException {
         var subject = Subjects.of(topic);
-        var there = management.getStreamNames(subject);
-        if (!there.isEmpty()) {
-            return management.getStreamInfo(there.getFirst());
+        var existing = management.getStreamNames(subject);
+        if (!existing.isEmpty()) {
+            return management.getStreamInfo(existing.getFirst());
         }
         return management.addStream(
                 StreamConfiguration.builder()
-                        .name(OURS + shortened(Subjects.name(topic), topic))
+                        .name(NAME_PREFIX + shortened(Subjects.name(topic), topic))
                         .subjects(subject)
                         .retentionPolicy(RetentionPolicy.Interest)
                         .discardPolicy(DiscardPolicy.New)
@@ -187,26 +188,27 @@ final class Streams {
     }
 
     /** The name of the consumer that the members of a queue share. */
-    static String shared(String queue) {
+    static String queueConsumerName(String queue) {
         return "queue-" + shortened(Subjects.name(queue), queue);
     }
 
     /** Creates a consumer unless it exists; from then on the stream keeps messages for it. */
-    void consume(String topic, String name, Terms terms) {
+    void createConsumer(String topic, String name, Terms terms) {
         var stream = of(topic);
-        ask(
+        call(
                 topic,
                 management -> {
-                    if (!isThere(management, stream, name)) {
-                        var from = from(management, stream);
+                    if (!consumerExists(management, stream, name)) {
+                        var from = deliverPolicy(management, stream);
                         management.addOrUpdateConsumer(stream, consumer(topic, name, terms, from));
                     }
                     return name;
                 });
-        awaited.remove(name);
+        pending.remove(name);
     }
 
-    private static boolean isThere(JetStreamManagement management, String stream, String name)
+    private static boolean consumerExists(
+            JetStreamManagement management, String stream, String name)
             throws IOException, JetStreamApiException {
         try {
             management.getConsumerInfo(stream, name);
@@ -220,7 +222,7 @@ final class Streams {
     }
 
     /** An operator's work-queue stream accepts only consumers that deliver all messages. */
-    private static DeliverPolicy from(JetStreamManagement management, String stream)
+    private static DeliverPolicy deliverPolicy(JetStreamManagement management, String stream)
             throws IOException, JetStreamApiException {
         var configuration = management.getStreamInfo(stream).getConfiguration();
         return configuration.getRetentionPolicy() == RetentionPolicy.WorkQueue
@@ -237,25 +239,26 @@ final class Streams {
                         .deliverPolicy(from)
                         .ackPolicy(AckPolicy.Explicit)
                         .ackWait(acknowledgeWait);
-        return (terms.queue().isEmpty() ? consumer.inactiveThreshold(INACTIVE) : consumer).build();
+        return (terms.queue().isEmpty() ? consumer.inactiveThreshold(INACTIVE_THRESHOLD) : consumer)
+                .build();
     }
 
     /** Whether a consumer has neither undelivered nor unacknowledged messages. */
     boolean isIdle(String topic, String name) {
         var stream = of(topic);
-        ConsumerInfo info = ask(topic, management -> management.getConsumerInfo(stream, name));
+        ConsumerInfo info = call(topic, management -> management.getConsumerInfo(stream, name));
         return info.getNumPending() == 0 && info.getNumAckPending() == 0;
     }
 
     /** Deletes a consumer; its undelivered messages are lost. */
-    void end(String topic, String name) {
+    void deleteConsumer(String topic, String name) {
         var stream = of(topic);
-        ask(topic, management -> management.deleteConsumer(stream, name));
+        call(topic, management -> management.deleteConsumer(stream, name));
     }
 
-    private <T> T ask(String topic, Question<T> question) {
+    private <T> T call(String topic, ManagementRequest<T> request) {
         try {
-            return question.ask(link.connection().jetStreamManagement());
+            return request.call(link.connection().jetStreamManagement());
         } catch (IOException | JetStreamApiException failure) {
             forget(topic);
             throw new Unreachable(
@@ -268,7 +271,7 @@ final class Streams {
     }
 
     /** A request to the JetStream management API. */
-    private interface Question<T> {
-        T ask(JetStreamManagement management) throws IOException, JetStreamApiException;
+    private interface ManagementRequest<T> {
+        T call(JetStreamManagement management) throws IOException, JetStreamApiException;
     }
 }

@@ -58,7 +58,7 @@ final class SubjectSubscription {
     }
 
     /** Subscribes on a connection, unless that was done. Does not wait for the server. */
-    synchronized void on(Connection current) {
+    synchronized void subscribeOn(Connection current) {
         if (!ended && connection != current) {
             unlessClosed(() -> subscribe(current));
         }
@@ -76,13 +76,13 @@ final class SubjectSubscription {
     }
 
     /** Unsubscribes; the handler finishes the messages that it is processing. */
-    void leave() {
+    void unsubscribe() {
         ended().ifPresent(last -> unlessClosed(() -> terms.subjects.forEach(last::unsubscribe)));
     }
 
     /** Unsubscribes, and stops the handler's thread. */
     synchronized void close() {
-        leave();
+        unsubscribe();
         if (connection != null && dispatcher != null) {
             var last = connection;
             var rest = dispatcher;
@@ -96,8 +96,8 @@ final class SubjectSubscription {
         if (last.isPresent() && last.get().isActive()) {
             try {
                 last.get().drain(limit.isPositive() ? limit : Duration.ofMillis(1)).get();
-            } catch (ExecutionException | IllegalStateException away) {
-                LOG.log(Level.DEBUG, "could not unsubscribe from " + terms.subjects, away);
+            } catch (ExecutionException | IllegalStateException failure) {
+                LOG.log(Level.DEBUG, "could not unsubscribe from " + terms.subjects, failure);
             }
         }
     }

@@ -119,8 +119,9 @@ class BidiStreamsTest {
             var inbox = answerer.createInbox();
             answerer.subscribe(inbox);
             MessageHandler opens =
-                    letter ->
-                            answerer.publish(raw(letter.getReplyTo(), NatsTransport.OPENED, inbox));
+                    message ->
+                            answerer.publish(
+                                    raw(message.getReplyTo(), NatsTransport.OPENED, inbox));
             answerer.createDispatcher(opens).subscribe("raw");
             answerer.flush(LONG);
             try (var talk = transport.open("raw", OPENING, LONG)) {
@@ -135,22 +136,23 @@ class BidiStreamsTest {
     @Test
     void anInvalidFrameEndsItsStreamAndNoOther() throws Exception {
         var echo = new Echo();
-        var speaker = Nats.connect(server.url());
+        var rawClient = Nats.connect(server.url());
         try (var transport = transport();
                 var arrivals = transport.listen("", echo);
                 var talk = transport.open(arrivals.address(), OPENING, LONG)) {
-            var inbox = speaker.createInbox();
-            speaker.subscribe(inbox);
-            var opened = speaker.request(raw(arrivals.address(), NatsTransport.OPENS, inbox)).get();
-            var there = MessageEncoding.field(opened, NatsTransport.OPENED);
-            for (var word : new String[] {"item x", "sing", "item 7"}) {
-                speaker.publish(raw(there, "Doudou-Said", word));
+            var inbox = rawClient.createInbox();
+            rawClient.subscribe(inbox);
+            var opened =
+                    rawClient.request(raw(arrivals.address(), NatsTransport.OPENS, inbox)).get();
+            var peerSubject = MessageEncoding.controlHeader(opened, NatsTransport.OPENED);
+            for (var frame : new String[] {"item x", "sing", "item 7"}) {
+                rawClient.publish(raw(peerSubject, "Doudou-Said", frame));
             }
             echo.left().await();
             talk.send(Message.of("1"));
             assertThat(talk.receive().text()).isEqualTo("1");
         } finally {
-            speaker.close();
+            rawClient.close();
         }
     }
 

@@ -16,12 +16,12 @@ class MessageEncodingTest {
 
     @Test
     void plainHeadersStayAsTheyAre() {
-        var letter =
+        var encoded =
                 MessageEncoding.write("orders", Message.of(Map.of("X-Color", "red"), bytes("7")))
                         .build();
-        assertThat(letter.getHeaders().getFirst("X-Color")).isEqualTo("red");
-        assertThat(letter.getHeaders().size()).isEqualTo(1);
-        assertThat(letter.getData()).isEqualTo(bytes("7"));
+        assertThat(encoded.getHeaders().getFirst("X-Color")).isEqualTo("red");
+        assertThat(encoded.getHeaders().size()).isEqualTo(1);
+        assertThat(encoded.getData()).isEqualTo(bytes("7"));
     }
 
     @Test
@@ -30,22 +30,22 @@ class MessageEncodingTest {
                 Message.of(
                         Map.of("X-Color", "gr\u00fcn ", "Nats-Rollup", "all", "Doudou-Form", "%"),
                         bytes(""));
-        var letter = MessageEncoding.write("orders", message).build();
-        assertThat(letter.getHeaders().containsKey("Nats-Rollup")).isFalse();
-        assertThat(MessageEncoding.read(letter).header()).isEqualTo(message.header());
+        var encoded = MessageEncoding.write("orders", message).build();
+        assertThat(encoded.getHeaders().containsKey("Nats-Rollup")).isFalse();
+        assertThat(MessageEncoding.read(encoded).header()).isEqualTo(message.header());
     }
 
     @Test
     void theFormatOfGoMicroIsReadAndWritten() {
         var message = Message.of(Map.of("Content-Type", "application/json"), bytes("{}"));
-        var letter =
+        var encoded =
                 MessageEncoding.writeJson("orders", message, Map.of("Nats-Msg-Id", "1")).build();
-        assertThat(new String(letter.getData(), UTF_8))
+        assertThat(new String(encoded.getData(), UTF_8))
                 .isEqualTo(
                         "{\"Header\":{\"Content-Type\":\"application/json\"},\"Body\":\"e30=\"}");
-        assertThat(MessageEncoding.read(letter).header()).isEqualTo(message.header());
-        assertThat(MessageEncoding.read(letter).text()).isEqualTo("{}");
-        var bare = NatsMessage.builder().subject("orders").data(letter.getData()).build();
+        assertThat(MessageEncoding.read(encoded).header()).isEqualTo(message.header());
+        assertThat(MessageEncoding.read(encoded).text()).isEqualTo("{}");
+        var bare = NatsMessage.builder().subject("orders").data(encoded.getData()).build();
         assertThat(MessageEncoding.read(bare).text()).isEqualTo("{}");
     }
 

@@ -24,7 +24,7 @@ class NatsBrokerContractTest extends BrokerContract {
 
     @Override
     protected Broker open() throws Exception {
-        server.forgetAll();
+        server.deleteAll();
         return NatsBroker.open(server.settings(), Ticker.system(), new Random(1));
     }
 

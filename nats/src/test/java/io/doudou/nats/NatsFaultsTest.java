@@ -55,7 +55,7 @@ class NatsFaultsTest {
     @AutoClose private NatsServer server;
 
     @Test
-    void noMessageThatWasTakenIsLostWhenTheServerIsKilledAndComesBack() throws Exception {
+    void noAcceptedMessageIsLostWhenTheServerIsKilledAndRestarted() throws Exception {
         server = NatsServer.start();
         Set<String> received = ConcurrentHashMap.newKeySet();
         var taken = ConcurrentHashMap.<String>newKeySet();
@@ -87,8 +87,8 @@ class NatsFaultsTest {
             try {
                 broker.publish("orders", Message.of("" + i));
                 taken.add("" + i++);
-            } catch (ServiceException away) {
-                assertThat(away.getMessage()).isNotBlank();
+            } catch (ServiceException unreachable) {
+                assertThat(unreachable.getMessage()).isNotBlank();
             }
             if (i == count / 2) {
                 half.countDown();
@@ -130,14 +130,14 @@ class NatsFaultsTest {
             other.publish("orders", Message.of("before"));
             eventually(() -> received.contains("before"));
             server.kill();
-            server.forget();
+            server.wipe();
             server.begin();
-            eventually(() -> isHeard(other, received));
+            eventually(() -> isReceived(other, received));
         }
     }
 
     @Test
-    void noMessageThatAServerWithoutItsDataHasTakenIsLost() throws Exception {
+    void noMessageAcceptedAfterDataLossIsLost() throws Exception {
         server = NatsServer.start();
         var taken = ConcurrentHashMap.<String>newKeySet();
         try (var broker = broker(server.settings());
@@ -148,7 +148,7 @@ class NatsFaultsTest {
             publisher.publish("orders", Message.of("before"));
             eventually(() -> first.contains("before") && second.contains("before"));
             server.kill();
-            server.forget();
+            server.wipe();
             server.begin();
             publish(publisher, 20, taken, new CountDownLatch(1));
             assertThat(taken).hasSize(20);
@@ -156,11 +156,11 @@ class NatsFaultsTest {
         }
     }
 
-    private static boolean isHeard(Broker publisher, Set<String> received) {
+    private static boolean isReceived(Broker publisher, Set<String> received) {
         try {
             publisher.publish("orders", Message.of("after"));
-        } catch (ServiceException away) {
-            assertThat(away.getMessage()).isNotBlank();
+        } catch (ServiceException unreachable) {
+            assertThat(unreachable.getMessage()).isNotBlank();
         }
         return received.contains("after");
     }
@@ -182,7 +182,7 @@ class NatsFaultsTest {
             server.kill();
             server.configure(lines.formatted("right"));
             server.begin();
-            eventually(() -> isHeard(other, received));
+            eventually(() -> isReceived(other, received));
             awaitResponse(transport, echo.address());
         }
     }
@@ -218,9 +218,9 @@ class NatsFaultsTest {
                 var other = broker(server.settings())) {
             var received = receivedSet(broker, "orders", Terms.queue("billing"));
             var failing = Thread.ofVirtual().start(() -> fail(ticker));
-            eventually(() -> isHeard(other, received) && !failing.isAlive());
+            eventually(() -> isReceived(other, received) && !failing.isAlive());
             received.clear();
-            eventually(() -> isHeard(other, received));
+            eventually(() -> isReceived(other, received));
             assertThat(broker.workers()).anyMatch(each -> each.restarts() == 1);
         }
     }
@@ -265,7 +265,7 @@ class NatsFaultsTest {
     @Test
     void aProgramThatSubscribesMayStartSoonerThanItsServer() throws Exception {
         server = NatsServer.prepare();
-        try (var broker = broker(impatient(server))) {
+        try (var broker = broker(shortTimeout(server))) {
             assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(server.url());
@@ -282,15 +282,15 @@ class NatsFaultsTest {
     void whenAStreamIsFullPublishersWaitAndThenFail() throws Exception {
         server = NatsServer.start();
         var settings = server.settings().with(NatsOptions.STREAM_MESSAGES_MAX, 5);
-        var may = new CountDownLatch(1);
+        var gate = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", countingAfter(may, received), Terms.alone());
+            broker.subscribe("orders", countingAfter(gate, received), Terms.alone());
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of("" + i));
             }
             eventually(() -> isRefusedInTime(broker));
-            may.countDown();
+            gate.countDown();
             eventually(() -> received.get() == 5);
             broker.publish("orders", Message.of("5"));
             eventually(() -> received.get() == 6);
@@ -310,13 +310,13 @@ class NatsFaultsTest {
     @Test
     void publishersFailWhileTheStorageIsFullAndThenRecover() throws Exception {
         server = NatsServer.start("jetstream { store_dir: \"%s\", max_file_store: 1MB }");
-        var may = new CountDownLatch(1);
+        var gate = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(server.settings())) {
-            broker.subscribe("orders", countingAfter(may, received), Terms.queue("billing"));
+            broker.subscribe("orders", countingAfter(gate, received), Terms.queue("billing"));
             var taken = new AtomicInteger();
             eventually(() -> isFull(broker, taken));
-            may.countDown();
+            gate.countDown();
             eventually(() -> received.get() == taken.get());
             eventually(() -> !isFull(broker, taken));
         }
@@ -340,7 +340,7 @@ class NatsFaultsTest {
                 var transport = transport(server.settings());
                 var echo = transport.listen("", request -> request)) {
             var received = receivedSet(broker, "orders", Terms.alone());
-            eventually(() -> isHeard(broker, received));
+            eventually(() -> isReceived(broker, received));
             server.signal("STOP");
             try {
                 assertThatThrownBy(() -> publishSoon(broker)).isInstanceOf(ServiceException.class);
@@ -350,7 +350,7 @@ class NatsFaultsTest {
                 server.signal("CONT");
             }
             received.clear();
-            eventually(() -> isHeard(broker, received));
+            eventually(() -> isReceived(broker, received));
             awaitResponse(transport, echo.address());
         }
     }
@@ -371,7 +371,7 @@ class NatsFaultsTest {
     }
 
     @Test
-    void aServerWithoutStreamsSaysHowToGetThem() {
+    void theErrorWithoutJetStreamSaysHowToEnableIt() {
         server = NatsServer.startWithoutStreams();
         // A subscription that is made before the connection is deferred, not refused.
         try (var broker = broker(server.settings().with(NatsOptions.CONNECT_TIMEOUT, LONG))) {
@@ -385,19 +385,19 @@ class NatsFaultsTest {
     void withoutStreamsASlowReceiverLosesMessagesAndTheOthersDoNot() throws Exception {
         server = NatsServer.startWithoutStreams();
         var settings = server.settings().with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE);
-        var may = new CountDownLatch(1);
+        var gate = new CountDownLatch(1);
         var slow = new AtomicInteger();
         var quick = new AtomicInteger();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
-            broker.subscribe("orders", countingAfter(may, slow), Terms.alone().waiting(10));
+            broker.subscribe("orders", countingAfter(gate, slow), Terms.alone().waiting(10));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
             for (int i = 0; i < 100; i++) {
                 publisher.publish("orders", Message.of("" + i));
             }
             eventually(() -> quick.get() == 100);
-            may.countDown();
+            gate.countDown();
             eventually(() -> slow.get() >= 10);
             assertThat(slow.get()).isLessThan(50);
         }
@@ -407,7 +407,7 @@ class NatsFaultsTest {
     void theBufferOfASlowReceiverHasALimitInBytes() throws Exception {
         server = NatsServer.startWithoutStreams();
         var received = new AtomicInteger();
-        var may = new CountDownLatch(1);
+        var gate = new CountDownLatch(1);
         var terms =
                 new SubjectSubscription.Terms(List.of("photos"), Optional.empty(), 1000, 100_000);
         var connection = Nats.connect(server.url());
@@ -416,15 +416,15 @@ class NatsFaultsTest {
                     new SubjectSubscription(
                             terms,
                             photo -> {
-                                may.await();
+                                gate.await();
                                 received.incrementAndGet();
                             });
-            slow.on(connection);
+            slow.subscribeOn(connection);
             for (int i = 0; i < 100; i++) {
                 connection.publish("photos", new byte[10_000]);
             }
             connection.flush(LONG);
-            may.countDown();
+            gate.countDown();
             slow.drain(LONG);
             assertThat(received.get()).isBetween(5, 20);
         } finally {
@@ -435,22 +435,22 @@ class NatsFaultsTest {
     @Test
     void headersOfAnyTextArriveWithALargeBody() {
         server = NatsServer.start();
-        var fields = new TreeMap<String, String>();
+        var headers = new TreeMap<String, String>();
         for (int i = 0; i < 50; i++) {
-            fields.put("Nats-Expected-" + i, " \u00fc%41: ".repeat(100));
+            headers.put("Nats-Expected-" + i, " \u00fc%41: ".repeat(100));
         }
         try (var transport = transport(server.settings());
                 var echo = transport.listen("", request -> request)) {
-            var large = Message.of(fields, new byte[Message.BODY_BYTES_MAX]);
+            var large = Message.of(headers, new byte[Message.BODY_BYTES_MAX]);
             assertThat(transport.call(echo.address(), large, LONG).header())
                     .isEqualTo(large.header());
         }
     }
 
     /** A receiver that blocks until the latch opens, and counts its messages. */
-    private static Receiver countingAfter(CountDownLatch may, AtomicInteger count) {
+    private static Receiver countingAfter(CountDownLatch gate, AtomicInteger count) {
         return _ -> {
-            may.await();
+            gate.await();
             count.incrementAndGet();
         };
     }
@@ -461,7 +461,7 @@ class NatsFaultsTest {
                         () -> caller.call(address, Message.of("3"), SHORT).text().equals("3")));
     }
 
-    private static Settings impatient(NatsServer server) {
+    private static Settings shortTimeout(NatsServer server) {
         return server.settings().with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(200));
     }
 

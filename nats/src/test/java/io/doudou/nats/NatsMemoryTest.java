@@ -58,7 +58,7 @@ class NatsMemoryTest {
     }
 
     @Test
-    void theyWaitInTheirStream() {
+    void messagesOverTheMemoryLimitWaitInTheStream() {
         server = NatsServer.start();
         try (var broker = open(server.settings())) {
             takeSlowly(broker);
@@ -86,7 +86,7 @@ class NatsMemoryTest {
     }
 
     @Test
-    void withoutStreamsTheyAreDropped() {
+    void coreNatsDropsMessagesOverTheMemoryLimit() {
         server = NatsServer.startWithoutStreams();
         var core = server.settings().with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE);
         try (var broker = open(core)) {

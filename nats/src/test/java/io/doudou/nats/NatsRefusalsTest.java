@@ -31,8 +31,8 @@ import java.util.Random;
 class NatsRefusalsTest {
 
     private static final String STREAMS = "jetstream { store_dir: \"%s\" }\n";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final String HERE = "ip:127.0.0.1";
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final String LOCAL_IP = "ip:127.0.0.1";
 
     @TempDir private Path folder;
     @AutoClose private NatsServer server;
@@ -108,12 +108,12 @@ class NatsRefusalsTest {
 
     @Test
     void aServerWhoseCertificateIsTrustedIsUsed() throws Exception {
-        works(encrypted(HERE));
+        works(encrypted(LOCAL_IP));
     }
 
     @Test
     void anUntrustedServerIsRefused() throws Exception {
-        refuses(encrypted(HERE).with(NatsOptions.TRUST, ""), "GDD_NATS_TRUST");
+        refuses(encrypted(LOCAL_IP).with(NatsOptions.TRUST, ""), "GDD_NATS_TRUST");
     }
 
     @Test
@@ -152,16 +152,16 @@ class NatsRefusalsTest {
 
     /** Retries, because an early attempt fails with "not connected yet" instead of the reason. */
     private static Unreachable refuses(Settings settings, String reason) {
-        var impatient = settings.with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(500));
-        var end = Ticker.system().nanos() + PATIENCE.toNanos();
-        var letter = Message.of("1");
-        try (var broker = broker(impatient)) {
-            Unreachable heard;
+        var shortTimeout = settings.with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(500));
+        var end = Ticker.system().nanos() + TIMEOUT.toNanos();
+        var message = Message.of("1");
+        try (var broker = broker(shortTimeout)) {
+            Unreachable failure;
             do {
-                heard = assertThrows(Unreachable.class, () -> broker.publish("orders", letter));
-            } while (!heard.getMessage().contains(reason) && Ticker.system().nanos() - end < 0);
-            assertThat(heard).hasMessageContaining(reason);
-            return heard;
+                failure = assertThrows(Unreachable.class, () -> broker.publish("orders", message));
+            } while (!failure.getMessage().contains(reason) && Ticker.system().nanos() - end < 0);
+            assertThat(failure).hasMessageContaining(reason);
+            return failure;
         }
     }
 

@@ -68,14 +68,15 @@ class NatsRegistryServerTest {
             registry.register(USERS);
             assertThat(registry.list()).containsExactly("users");
             var connection = Nats.connect(server.url());
-            var answers = new LinkedBlockingQueue<String>();
+            var responses = new LinkedBlockingQueue<String>();
             var inbox = connection.createInbox();
             connection
-                    .createDispatcher(answer -> answers.add(new String(answer.getData(), UTF_8)))
+                    .createDispatcher(
+                            response -> responses.add(new String(response.getData(), UTF_8)))
                     .subscribe(inbox);
-            var question = "{\"Service\":{\"name\":\"users\"},\"Action\":\"get\"}";
-            connection.publish(NatsRegistry.QUERY, inbox, question.getBytes(UTF_8));
-            assertThat(answers.poll(20, TimeUnit.SECONDS))
+            var query = "{\"Service\":{\"name\":\"users\"},\"Action\":\"get\"}";
+            connection.publish(NatsRegistry.QUERY, inbox, query.getBytes(UTF_8));
+            assertThat(responses.poll(20, TimeUnit.SECONDS))
                     .startsWith("{\"name\":\"users\",\"version\":\"1\",")
                     .contains(
                             "\"nodes\":[{\"id\":\"users-1\",\"address\":\"127.0.0.1:6060\","
@@ -88,7 +89,7 @@ class NatsRegistryServerTest {
     @Test
     void knownNodesAreUsedDuringAnOutageAndRegistrationsComeBack() throws Exception {
         try (var one = open(server.settings());
-                var other = open(impatient(server));
+                var other = open(shortTimeout(server));
                 var watch = other.watch("users")) {
             one.register(USERS);
             seen(watch, 1);
@@ -165,10 +166,10 @@ class NatsRegistryServerTest {
             assertThat(registry.lookup("users")).isEmpty();
             seen(watch, 0);
             var crashing = Nats.connect(server.url());
-            var home = crashing.createInbox();
-            crashing.createDispatcher(_ -> {}).subscribe(home);
+            var inbox = crashing.createInbox();
+            crashing.createDispatcher(_ -> {}).subscribe(inbox);
             crashing.publish(
-                    NatsRegistry.WATCH, home, ServiceJson.write(ServiceJson.CREATE, USERS));
+                    NatsRegistry.WATCH, inbox, ServiceJson.write(ServiceJson.CREATE, USERS));
             seen(watch, 1);
             queries.clear();
             crashing.close();
@@ -182,23 +183,23 @@ class NatsRegistryServerTest {
     @Test
     void aListKeepsItsResponsesWhenAnotherOneBegins() throws Exception {
         var ticker = new ManualTicker();
-        var patience = Duration.ofSeconds(20);
+        var timeout = Duration.ofSeconds(20);
         var other = Nats.connect(server.url());
         var queries = other.subscribe(NatsRegistry.QUERY);
-        other.flush(patience);
+        other.flush(timeout);
         try (var registry = new NatsRegistry(server.settings(), ticker)) {
             registry.register(USERS);
             var first = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(first);
             var orders = Service.of("orders", List.of(node("orders-1", "http://127.0.0.1:6061")));
-            other.publish(queries.nextMessage(patience).getReplyTo(), MicroJson.write(orders));
+            other.publish(queries.nextMessage(timeout).getReplyTo(), MicroJson.write(orders));
             // The registry responds to this query after it has read that response.
             var users = ServiceJson.query("users");
-            assertThat(other.request(NatsRegistry.QUERY, users, patience)).isNotNull();
-            assertThat(queries.nextMessage(patience).getData()).isEqualTo(users);
+            assertThat(other.request(NatsRegistry.QUERY, users, timeout)).isNotNull();
+            assertThat(queries.nextMessage(timeout).getData()).isEqualTo(users);
             var second = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(second);
-            assertThat(queries.nextMessage(patience)).isNotNull();
+            assertThat(queries.nextMessage(timeout)).isNotNull();
             eventually(
                     () -> {
                         ticker.advance(Duration.ofSeconds(1));
@@ -227,7 +228,7 @@ class NatsRegistryServerTest {
         connection.close();
     }
 
-    private static Settings impatient(NatsServer server) {
+    private static Settings shortTimeout(NatsServer server) {
         return server.settings().with(NatsOptions.CONNECT_TIMEOUT, Duration.ofMillis(500));
     }
 

@@ -84,7 +84,7 @@ final class NatsServer implements AutoCloseable {
     }
 
     /** Deletes the files of the stopped server, as in a pod without a volume. */
-    void forget() {
+    void wipe() {
         process.delete("jetstream");
     }
 
@@ -111,7 +111,7 @@ final class NatsServer implements AutoCloseable {
     }
 
     /** Deletes all streams of earlier tests. */
-    void forgetAll() throws Exception {
+    void deleteAll() throws Exception {
         var connection = Nats.connect(url());
         var management = connection.jetStreamManagement();
         for (var name : management.getStreamNames()) {

@@ -16,11 +16,11 @@ import java.util.Set;
 final class Choices {
 
     /** Members that hold values, which may look like schemas and references. */
-    private static final Set<String> VALUES =
+    private static final Set<String> VALUE_KEYWORDS =
             Set.of("example", "examples", "default", "enum", "const");
 
     /** Objects whose keys the document chose, so a key {@code default} may name a schema. */
-    private static final Set<String> OF_NAMES = Set.of("properties", "schemas", "definitions");
+    private static final Set<String> NAME_MAPS = Set.of("properties", "schemas", "definitions");
 
     private final Omissions omissions;
     private final Map<String, List<Node>> children;
@@ -93,7 +93,7 @@ final class Choices {
         for (var schema : schemas) {
             for (var part : schema.at("allOf").items()) {
                 var parent =
-                        part.reached().filter(_ -> part.at("$ref").exists()).map(Node::identity);
+                        part.resolved().filter(_ -> part.at("$ref").exists()).map(Node::identity);
                 parent.ifPresent(
                         each -> children.computeIfAbsent(each, _ -> new ArrayList<>()).add(schema));
             }
@@ -107,18 +107,18 @@ final class Choices {
             return;
         }
         if (node.at("$ref").exists()) {
-            node.reached().ifPresent(each -> tagAll(each, seen));
+            node.resolved().ifPresent(each -> tagAll(each, seen));
             return;
         }
-        for (var joined : List.of("allOf", "oneOf", "anyOf")) {
-            node.at(joined).items().forEach(each -> each.reached(omissions));
+        for (var keyword : List.of("allOf", "oneOf", "anyOf")) {
+            node.at(keyword).items().forEach(each -> each.resolved(omissions));
         }
         if (node.at("discriminator").exists()) {
             tag(node);
         }
-        boolean hasNames = OF_NAMES.contains(node.name());
+        boolean hasNames = NAME_MAPS.contains(node.name());
         for (var member : node.members().entrySet()) {
-            if (hasNames || !VALUES.contains(member.getKey())) {
+            if (hasNames || !VALUE_KEYWORDS.contains(member.getKey())) {
                 tagAll(member.getValue(), seen);
             }
         }
@@ -143,7 +143,7 @@ final class Choices {
     private static Node unwrapped(Node alternative) {
         return alternative.at("$ref").exists()
                 ? alternative
-                : Schema.of(alternative).same().orElse(alternative);
+                : Schema.of(alternative).aliasTarget().orElse(alternative);
     }
 
     /** The schemas that extend one, also through others; a further discriminator has its own. */
@@ -172,8 +172,8 @@ final class Choices {
                 discriminator.isMap() ? discriminator.text("propertyName") : discriminator.text();
         var values = new HashMap<String, String>();
         for (var each : discriminator.at("mapping").members().entrySet()) {
-            var meant = each.getValue().text();
-            values.putIfAbsent(meant.substring(meant.lastIndexOf('/') + 1), each.getKey());
+            var reference = each.getValue().text();
+            values.putIfAbsent(reference.substring(reference.lastIndexOf('/') + 1), each.getKey());
         }
         for (var record : records(schema)) {
             var target = record.target();
@@ -201,7 +201,7 @@ final class Choices {
         var property = Schema.of(record).properties().get(member);
         var constants =
                 Optional.ofNullable(property)
-                        .flatMap(Node::reached)
+                        .flatMap(Node::resolved)
                         .map(each -> Schema.of(each).constants())
                         .orElse(List.of());
         return constants.size() == 1 ? constants.getFirst().text() : record.target().name();

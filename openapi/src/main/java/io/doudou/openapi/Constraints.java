@@ -33,21 +33,22 @@ final class Constraints {
 
     /** The annotations of a value; empty if its Java type supports no constraints. */
     static List<Annotation> of(Node schema, JavaType type) {
-        return schema.reached()
-                .map(node -> ofExisting(Schema.limited(node), type))
+        return schema.resolved()
+                .map(node -> ofExisting(Schema.withConstraints(node), type))
                 .orElse(List.of());
     }
 
     private static List<Annotation> ofExisting(Node node, JavaType type) {
         return switch (type.text()) {
-            case "int", "Integer", "long", "Long" -> ofWhole(node);
-            case "BigInteger", "BigDecimal", "double", "Double", "float", "Float" -> ofLarge(node);
+            case "int", "Integer", "long", "Long" -> ofInteger(node);
+            case "BigInteger", "BigDecimal", "double", "Double", "float", "Float" ->
+                    ofDecimal(node);
             case "String" -> ofText(node);
-            default -> ofMany(node, type.text());
+            default -> ofCollection(node, type.text());
         };
     }
 
-    private static List<Annotation> ofMany(Node node, String type) {
+    private static List<Annotation> ofCollection(Node node, String type) {
         if (type.startsWith("Map<")) {
             return size(node, "Properties");
         }
@@ -61,12 +62,12 @@ final class Constraints {
         return all;
     }
 
-    private static List<Annotation> ofWhole(Node node) {
+    private static List<Annotation> ofInteger(Node node) {
         var all = new ArrayList<Annotation>();
         addLimit(all, "Min", node.text("minimum"), node.at("exclusiveMinimum"), 1);
         addLimit(all, "Max", node.text("maximum"), node.at("exclusiveMaximum"), -1);
         if (all.isEmpty()) {
-            all.addAll(ofNumbers(node.at("enum").items()));
+            all.addAll(ofNumericEnum(node.at("enum").items()));
         }
         boolean isBounded = all.size() >= 2 || node.text("format").matches("int(32|64)");
         if (!isBounded) {
@@ -77,7 +78,7 @@ final class Constraints {
     }
 
     /** The range of a numeric enum, if it has no gaps. */
-    private static List<Annotation> ofNumbers(List<Node> constants) {
+    private static List<Annotation> ofNumericEnum(List<Node> constants) {
         var numbers =
                 constants.stream()
                         .map(Node::text)
@@ -95,7 +96,7 @@ final class Constraints {
                 : List.of();
     }
 
-    private static List<Annotation> ofLarge(Node node) {
+    private static List<Annotation> ofDecimal(Node node) {
         var all = new ArrayList<Annotation>();
         addDecimal(all, "DecimalMin", node.text("minimum"), node.at("exclusiveMinimum"));
         addDecimal(all, "DecimalMax", node.text("maximum"), node.at("exclusiveMaximum"));
@@ -104,11 +105,11 @@ final class Constraints {
     }
 
     /** Omits {@code multipleOf} if every value of the type satisfies it, such as 1 for integers. */
-    private static void addMultiple(List<Annotation> all, Node node, BigDecimal usual) {
+    private static void addMultiple(List<Annotation> all, Node node, BigDecimal implied) {
         var text = node.text("multipleOf");
         if (text.matches("\\d{1,18}(\\.\\d{1,18})?")) {
             var number = new BigDecimal(text);
-            if (number.signum() > 0 && number.compareTo(usual) != 0) {
+            if (number.signum() > 0 && number.compareTo(implied) != 0) {
                 all.add(new Annotation("MultipleOf", number.toPlainString()));
             }
         }
@@ -116,17 +117,17 @@ final class Constraints {
 
     private static void addDecimal(
             List<Annotation> all, String name, String limit, Node exclusive) {
-        boolean isOwn = isOwn(exclusive);
-        var text = isOwn ? exclusive.text() : limit;
+        boolean isNumericBound = isNumericBound(exclusive);
+        var text = isNumericBound ? exclusive.text() : limit;
         if (isNumber(text)) {
-            boolean isExclusive = isOwn || exclusive.text().equals("true");
+            boolean isExclusive = isNumericBound || exclusive.text().equals("true");
             var value = "value = \"" + new BigDecimal(text).toPlainString() + "\"";
             all.add(literal(name, value + (isExclusive ? ", inclusive = false" : "")));
         }
     }
 
     /** An exclusive limit is a flag in OpenAPI 3.0, and a number of its own in 3.1. */
-    private static boolean isOwn(Node exclusive) {
+    private static boolean isNumericBound(Node exclusive) {
         return exclusive.value().filter(Number.class::isInstance).isPresent();
     }
 
@@ -141,22 +142,22 @@ final class Constraints {
 
     private static void addLimit(
             List<Annotation> all, String name, String limit, Node exclusive, int step) {
-        boolean isOwn = isOwn(exclusive);
-        var text = isOwn ? exclusive.text() : limit;
+        boolean isNumericBound = isNumericBound(exclusive);
+        var text = isNumericBound ? exclusive.text() : limit;
         if (!text.matches("-?\\d{1,18}(\\.0+)?")) {
             return;
         }
-        long whole = new BigDecimal(text).longValue();
-        boolean isExclusive = isOwn || exclusive.text().equals("true");
-        all.add(literal(name, (isExclusive ? whole + step : whole) + "L"));
+        long bound = new BigDecimal(text).longValue();
+        boolean isExclusive = isNumericBound || exclusive.text().equals("true");
+        all.add(literal(name, (isExclusive ? bound + step : bound) + "L"));
     }
 
     private static List<Annotation> ofText(Node node) {
         var all = new ArrayList<>(size(node, "Length"));
         var pattern = node.text("pattern");
         var format = FORMATS.getOrDefault(node.text("format"), "");
-        if (!pattern.isEmpty() && isJava(pattern)) {
-            all.add(literal("Pattern", "regexp = " + SourceFile.quoted(whole(pattern))));
+        if (!pattern.isEmpty() && isValidRegex(pattern)) {
+            all.add(literal("Pattern", "regexp = " + SourceFile.quoted(toFullMatch(pattern))));
         } else if (!format.isEmpty()) {
             all.add(literal("Pattern", "regexp = " + SourceFile.quoted(format)));
         }
@@ -166,7 +167,7 @@ final class Constraints {
         return all;
     }
 
-    private static boolean isJava(String pattern) {
+    private static boolean isValidRegex(String pattern) {
         try {
             Pattern.compile(pattern);
             return true;
@@ -179,7 +180,7 @@ final class Constraints {
      * A JSON Schema pattern may match a substring; a Java constraint must match the whole string.
      * Java's {@code $} also matches before a final line break, so the padding after one takes none.
      */
-    private static String whole(String pattern) {
+    private static String toFullMatch(String pattern) {
         var signs = pattern.replaceAll("\\\\.", "_").replaceAll("\\[[^]]*]", "_");
         var rest = signs.contains("$") ? ".*" : ANY_TEXT;
         if (hasAlternatives(signs)) {
@@ -193,22 +194,22 @@ final class Constraints {
     private static boolean hasAlternatives(String signs) {
         int depth = 0;
         for (int i = 0; i < signs.length(); i++) {
-            var sign = signs.charAt(i);
-            if (sign == '|' && depth == 0) {
+            var character = signs.charAt(i);
+            if (character == '|' && depth == 0) {
                 return true;
             }
-            depth += sign == '(' ? 1 : sign == ')' ? -1 : 0;
+            depth += character == '(' ? 1 : character == ')' ? -1 : 0;
         }
         return false;
     }
 
-    private static List<Annotation> size(Node node, String of) {
+    private static List<Annotation> size(Node node, String suffix) {
         var members = new ArrayList<String>();
-        if (node.text("min" + of).matches("[1-9]\\d{0,8}")) {
-            members.add("min = " + node.text("min" + of));
+        if (node.text("min" + suffix).matches("[1-9]\\d{0,8}")) {
+            members.add("min = " + node.text("min" + suffix));
         }
-        if (node.text("max" + of).matches("\\d{1,9}")) {
-            members.add("max = " + node.text("max" + of));
+        if (node.text("max" + suffix).matches("\\d{1,9}")) {
+            members.add("max = " + node.text("max" + suffix));
         }
         return members.isEmpty() ? List.of() : List.of(literal("Size", String.join(", ", members)));
     }

@@ -13,21 +13,22 @@ sealed interface Declaration {
      * A record.
      *
      * @param annotations its serialized names and the rules for its members
-     * @param within its nested types
-     * @param ofFault the expressions for its components if it is an error body; otherwise empty
+     * @param nestedTypes its nested types
+     * @param faultArguments the expressions for its components if it is an error body; otherwise
+     *     empty
      */
     record RecordType(
             String name,
             String doc,
             List<Method.Annotation> annotations,
             List<Component> components,
-            List<Declaration> within,
-            List<String> ofFault)
+            List<Declaration> nestedTypes,
+            List<String> faultArguments)
             implements Declaration {
 
         /** Returns a copy that is an error body, created from a fault. */
         RecordType ofFault(List<String> expressions) {
-            return new RecordType(name, doc, annotations, components, within, expressions);
+            return new RecordType(name, doc, annotations, components, nestedTypes, expressions);
         }
     }
 

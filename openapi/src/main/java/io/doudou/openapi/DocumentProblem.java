@@ -5,11 +5,11 @@ public final class DocumentProblem extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    DocumentProblem(String sentence) {
-        super(sentence);
+    DocumentProblem(String message) {
+        super(message);
     }
 
-    DocumentProblem(String sentence, Throwable cause) {
-        super(sentence, cause);
+    DocumentProblem(String message, Throwable cause) {
+        super(message, cause);
     }
 }

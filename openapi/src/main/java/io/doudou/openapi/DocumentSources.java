@@ -114,7 +114,7 @@ public record DocumentSources(
         boolean hasWebhooks = root.at("webhooks").exists();
         if (!root.at("paths").exists() && !(hasWebhooks && side == Side.SERVER)) {
             throw new DocumentProblem(
-                    root.place()
+                    root.location()
                             + (hasWebhooks
                                     ? " has only webhooks, which the service sends: there"
                                             + " is nothing to call, but svc init --from makes a"
@@ -171,7 +171,7 @@ public record DocumentSources(
 
         DocumentSources write() {
             if (side == Side.CALLER) {
-                servers.nameSeveral(root.at("servers"));
+                servers.reportSeveral(root.at("servers"));
             }
             if (root.at("webhooks").exists() && root.at("paths").exists()) {
                 omissions.add(
@@ -191,7 +191,7 @@ public record DocumentSources(
                                 .service(each, servers.main().path(), side);
                 files.put(each.name() + ".java", source.text(packageName));
             }
-            for (var each : errors.completed(scope.declarations())) {
+            for (var each : errors.withFactories(scope.declarations())) {
                 var source = new SourceFile(choices, declared).declaration(each);
                 files.put(each.name() + ".java", source.text(packageName));
             }
@@ -202,7 +202,7 @@ public record DocumentSources(
                     servers.main().address(),
                     servers.others(),
                     logins.settings(),
-                    omissions.sentences(),
+                    omissions.messages(),
                     root.at("info").text("title"));
         }
 
@@ -210,7 +210,7 @@ public record DocumentSources(
             for (var each : declarations) {
                 names.add(each.name());
                 if (each instanceof Declaration.RecordType record) {
-                    addNames(record.within(), names);
+                    addNames(record.nestedTypes(), names);
                 }
             }
         }
@@ -225,35 +225,37 @@ public record DocumentSources(
         private ServiceType service(String group, List<Operation> all) {
             // Doudou's own documents use the interface name as the tag.
             var word = Names.type(group).replaceFirst("(?<=.)Service$", "");
-            var endings =
+            var suffixes =
                     side == Side.CALLER
                             ? List.of("Client", "Json", "Shapes")
                             : List.of("Client", "Json", "Shapes", "Routes", "Impl");
-            var name = scope.serviceName(word + "Service", endings);
-            var within = scope.within();
+            var name = scope.serviceName(word + "Service", suffixes);
+            var nestedScope = scope.nested();
             var taken = Names.scope();
-            var refusals = Refusals.of(all);
+            var rejections = Rejections.of(all);
             var methods = new ArrayList<Method>();
             for (var each : all) {
-                operations.method(each, within, taken, refusals).ifPresent(methods::add);
+                operations.method(each, nestedScope, taken, rejections).ifPresent(methods::add);
             }
             return new ServiceType(
-                    name, doc(group), methods, within, errors(refusals), roles(methods));
+                    name, doc(group), methods, nestedScope, errors(rejections), roles(methods));
         }
 
         private static Optional<Method.Annotation> roles(List<Method> methods) {
-            return Refusals.mostFrequent(
+            return Rejections.mostFrequent(
                     methods.stream()
                             .flatMap(each -> each.annotations().stream())
                             .filter(each -> each.canonicalName().equals(Logins.ROLES_ALLOWED)),
                     each -> each);
         }
 
-        private List<Method.Annotation> errors(Refusals refusals) {
+        private List<Method.Annotation> errors(Rejections rejections) {
             if (side == Side.CALLER) {
                 return List.of();
             }
-            return Stream.of(refusals.form().flatMap(errors::annotation), refusals.annotation())
+            return Stream.of(
+                            rejections.errorBody().flatMap(errors::annotation),
+                            rejections.annotation())
                     .flatMap(Optional::stream)
                     .toList();
         }

@@ -17,7 +17,7 @@ final class Documents {
     private static final int FILES_MAX = 10_000;
 
     /** Characters that are valid in schema names but not in a URI. */
-    private static final Pattern NOT_OF_ADDRESSES =
+    private static final Pattern ILLEGAL_IN_URI =
             Pattern.compile("[\\x00-\\x20\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|(?<=#.{0,999})#");
 
     private final URI first;
@@ -28,7 +28,7 @@ final class Documents {
     private record Reference(URI file, String text) {}
 
     /** Files that could not be read, cached because many references may point to each. */
-    private final Map<URI, DocumentProblem> lost = new HashMap<>();
+    private final Map<URI, DocumentProblem> unreadable = new HashMap<>();
 
     private Documents(URI first) {
         this.first = first;
@@ -40,7 +40,7 @@ final class Documents {
      * @throws DocumentProblem if it cannot be read, or is neither JSON nor YAML
      */
     static Node read(URI address) {
-        var first = normal(address);
+        var first = normalized(address);
         return new Documents(first).root(first);
     }
 
@@ -56,24 +56,25 @@ final class Documents {
     }
 
     private Node find(Node from, String reference) {
-        var place = from.place() + ": the reference " + reference;
-        URI meant;
+        var prefix = from.location() + ": the reference " + reference;
+        URI resolved;
         URI file;
         try {
-            meant = address(from.file(), reference);
-            file = normal(URI.create(meant.toString().replaceFirst("#.*", "")));
-        } catch (IllegalArgumentException wrong) {
-            throw new DocumentProblem(place + " is not an address", wrong);
+            resolved = address(from.file(), reference);
+            file = normalized(URI.create(resolved.toString().replaceFirst("#.*", "")));
+        } catch (IllegalArgumentException failure) {
+            throw new DocumentProblem(prefix + " is not an address", failure);
         }
-        if (!areOnOneServer(file, from.file()) && !areOnOneServer(file, first)) {
+        if (!haveSameOrigin(file, from.file()) && !haveSameOrigin(file, first)) {
             throw new DocumentProblem(
-                    place
+                    prefix
                             + " is in a location that this document may not refer to; save that"
                             + " file beside this one");
         }
-        var found = root(file).below(meant.getFragment() == null ? "" : meant.getFragment());
+        var found =
+                root(file).atPointer(resolved.getFragment() == null ? "" : resolved.getFragment());
         if (!found.exists()) {
-            throw new DocumentProblem(place + " leads to nothing");
+            throw new DocumentProblem(prefix + " leads to nothing");
         }
         return found;
     }
@@ -85,38 +86,38 @@ final class Documents {
      */
     static URI address(URI file, String reference) {
         return file.resolve(
-                NOT_OF_ADDRESSES
+                ILLEGAL_IN_URI
                         .matcher(reference)
                         .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0))));
     }
 
     /** Normalizes a URI, so that each file has only one. */
-    private static URI normal(URI file) {
+    private static URI normalized(URI file) {
         return "file".equals(file.getScheme())
                 ? Path.of(file).normalize().toUri()
                 : file.normalize();
     }
 
-    private static boolean areOnOneServer(URI one, URI other) {
+    private static boolean haveSameOrigin(URI one, URI other) {
         return Objects.equals(one.getScheme(), other.getScheme())
                 && Objects.equals(one.getAuthority(), other.getAuthority());
     }
 
     /** The root node of a file, located at its URI after redirects. */
     private Node root(URI file) {
-        var problem = lost.get(file);
+        var problem = unreadable.get(file);
         if (problem != null) {
             throw problem;
         }
         if (!roots.containsKey(file)) {
-            if (roots.size() + lost.size() >= FILES_MAX) {
+            if (roots.size() + unreadable.size() >= FILES_MAX) {
                 throw new DocumentProblem("the description has more than " + FILES_MAX + " files");
             }
             try {
                 load(file);
-            } catch (DocumentProblem wrong) {
-                lost.put(file, wrong);
-                throw wrong;
+            } catch (DocumentProblem failure) {
+                unreadable.put(file, failure);
+                throw failure;
             }
         }
         return Objects.requireNonNull(roots.get(file));

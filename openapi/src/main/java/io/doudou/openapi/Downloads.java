@@ -23,7 +23,7 @@ final class Downloads {
 
     private static final int REDIRECTS_MAX = 15;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Downloads() {}
 
@@ -43,10 +43,10 @@ final class Downloads {
     static Content read(URI file) {
         try {
             return "file".equals(file.getScheme())
-                    ? limited(file, Files.newInputStream(Path.of(file)))
+                    ? readLimited(file, Files.newInputStream(Path.of(file)))
                     : download(file);
         } catch (IOException missing) {
-            throw new DocumentProblem("cannot read " + shown(file), missing);
+            throw new DocumentProblem("cannot read " + displayName(file), missing);
         }
     }
 
@@ -55,24 +55,24 @@ final class Downloads {
         return file.toString().replaceFirst("[?#].*", "").replaceFirst("//[^/@]*@", "//");
     }
 
-    private static String shown(URI file) {
+    private static String displayName(URI file) {
         return "file".equals(file.getScheme()) ? Path.of(file).toString() : withoutSecrets(file);
     }
 
-    private static Content limited(URI file, InputStream in) throws IOException {
+    private static Content readLimited(URI file, InputStream in) throws IOException {
         try (in) {
             var content = in.readNBytes(SIZE_MAX + 1);
             if (content.length > SIZE_MAX) {
-                throw new DocumentProblem(shown(file) + " has more than 64 MB");
+                throw new DocumentProblem(displayName(file) + " has more than 64 MB");
             }
             return new Content(file, content);
         }
     }
 
     private static Content download(URI file) throws IOException {
-        try (var client = HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+        try (var client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             var response = lastResponse(client, file);
-            return limited(response.uri(), successful(response));
+            return readLimited(response.uri(), successful(response));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", stopped);
@@ -89,25 +89,26 @@ final class Downloads {
                 return response;
             }
             response.body().close();
-            address = next(address, location.get());
+            address = redirectTarget(address, location.get());
         }
-        throw new DocumentProblem(shown(file) + " redirects more than " + REDIRECTS_MAX + " times");
+        throw new DocumentProblem(
+                displayName(file) + " redirects more than " + REDIRECTS_MAX + " times");
     }
 
     private static HttpRequest request(URI file) {
         return HttpRequest.newBuilder(file)
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Accept", "application/json, application/yaml, */*;q=0.5")
                 .build();
     }
 
     /** The target of a redirect, which must be neither a local file nor less secure. */
-    private static URI next(URI address, String location) {
+    private static URI redirectTarget(URI address, String location) {
         URI next;
         try {
             next = Documents.address(address, location.replaceFirst("#.*", "")).normalize();
         } catch (IllegalArgumentException wrong) {
-            throw new DocumentProblem(shown(address) + " redirects to an invalid address");
+            throw new DocumentProblem(displayName(address) + " redirects to an invalid address");
         }
         boolean isAllowed =
                 "https".equalsIgnoreCase(next.getScheme())
@@ -115,7 +116,7 @@ final class Downloads {
         if (!isAllowed || next.getHost() == null) {
             throw new DocumentProblem(
                     "%s redirects to %s, which is not followed; name that address if you trust it"
-                            .formatted(shown(address), withoutSecrets(next)));
+                            .formatted(displayName(address), withoutSecrets(next)));
         }
         return next;
     }
@@ -124,7 +125,7 @@ final class Downloads {
         if (response.statusCode() != 200) {
             response.body().close();
             throw new DocumentProblem(
-                    shown(response.uri()) + " responds with status " + response.statusCode());
+                    displayName(response.uri()) + " responds with status " + response.statusCode());
         }
         return response.body();
     }

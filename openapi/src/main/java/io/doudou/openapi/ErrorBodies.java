@@ -15,25 +15,25 @@ final class ErrorBodies {
     private static final String NAME = "ErrorResponse";
 
     private final Schemas schemas;
-    private final Scope outside;
+    private final Scope packageScope;
     private final Set<String> names = new HashSet<>();
 
     /**
      * Creates an empty collection.
      *
-     * @param outside the scope in which the records are declared
+     * @param packageScope the scope in which the records are declared
      */
-    ErrorBodies(Schemas schemas, Scope outside) {
+    ErrorBodies(Schemas schemas, Scope packageScope) {
         this.schemas = schemas;
-        this.outside = outside;
+        this.packageScope = packageScope;
     }
 
     /** The {@code Errors} annotation for this body; empty if the body is not a record. */
-    Optional<Annotation> annotation(Media form) {
-        var type = schemas.type(form.schema(), outside, NAME);
-        var name = type.equals(JavaType.ANYTHING) ? usual() : type.neverNull().text();
+    Optional<Annotation> annotation(Media media) {
+        var type = schemas.type(media.schema(), packageScope, NAME);
+        var name = type.equals(JavaType.ANYTHING) ? defaultRecord() : type.neverNull().text();
         boolean isRecord =
-                outside.declarations().stream()
+                packageScope.declarations().stream()
                         .anyMatch(each -> each instanceof RecordType && each.name().equals(name));
         if (!isRecord) {
             return Optional.empty();
@@ -43,19 +43,19 @@ final class ErrorBodies {
     }
 
     /** The default record, for JSON errors without a schema. */
-    private String usual() {
-        var known = outside.known(NAME);
+    private String defaultRecord() {
+        var known = packageScope.known(NAME);
         if (known != null) {
             return known;
         }
-        var name = outside.name(NAME, NAME);
+        var name = packageScope.name(NAME, NAME);
         var components =
                 List.of(
                         component("status", JavaType.of("int")),
                         component("code", JavaType.TEXT),
                         component("message", JavaType.TEXT));
-        outside.know(NAME, name);
-        outside.add(new RecordType(name, "", List.of(), components, List.of(), List.of()));
+        packageScope.remember(NAME, name);
+        packageScope.add(new RecordType(name, "", List.of(), components, List.of(), List.of()));
         return name;
     }
 
@@ -64,9 +64,9 @@ final class ErrorBodies {
     }
 
     /** Returns the declarations, with a factory method added to each error body. */
-    List<Declaration> completed(List<Declaration> all) {
+    List<Declaration> withFactories(List<Declaration> all) {
         var values = new ErrorValues(all);
-        return all.stream().map(each -> isError(each) ? values.completed(each) : each).toList();
+        return all.stream().map(each -> isError(each) ? values.withFactory(each) : each).toList();
     }
 
     private boolean isError(Declaration declaration) {

@@ -37,7 +37,7 @@ final class ErrorValues {
     private static final Set<String> CODES = Set.of("code", "error", "errorcode", "title", "type");
 
     /** Member names for the location of a validation problem. */
-    private static final Set<String> PLACES =
+    private static final Set<String> LOCATIONS =
             Set.of(
                     "field",
                     "loc",
@@ -53,7 +53,7 @@ final class ErrorValues {
     private static final Set<String> STATUSES = Set.of("code", "errorcode", "status", "statuscode");
 
     /** For required members whose meaning is unknown. */
-    private static final Map<String, String> OTHERS =
+    private static final Map<String, String> PLACEHOLDERS =
             Map.ofEntries(
                     Map.entry("boolean", "false"),
                     Map.entry("double", "0"),
@@ -78,7 +78,7 @@ final class ErrorValues {
     }
 
     /** Adds the expressions for its components to an error record. */
-    Declaration completed(Declaration error) {
+    Declaration withFactory(Declaration error) {
         return error instanceof RecordType type
                 ? type.ofFault(values(new Owner(type, type.name(), "fault", 0)))
                 : error;
@@ -100,12 +100,12 @@ final class ErrorValues {
             return type.components().stream()
                     .anyMatch(
                             each ->
-                                    names.contains(word(each))
+                                    names.contains(normalizedName(each))
                                             && each.type().neverNull().text().equals("String"));
         }
     }
 
-    private static String word(Component component) {
+    private static String normalizedName(Component component) {
         return component.wireName().replaceAll("[^A-Za-z]", "").toLowerCase(Locale.ROOT);
     }
 
@@ -115,7 +115,7 @@ final class ErrorValues {
 
     private String value(Component component, Owner owner) {
         var type = component.type().neverNull().text();
-        var word = word(component);
+        var word = normalizedName(component);
         var known =
                 switch (type) {
                     case "String" -> text(word, owner);
@@ -123,10 +123,12 @@ final class ErrorValues {
                     case "long", "Long" -> status(word, "(long) fault.status()");
                     case "Instant" -> Optional.of("Instant.now()");
                     default ->
-                            type.startsWith("List<") ? list(word, type, owner) : made(type, owner);
+                            type.startsWith("List<")
+                                    ? list(word, type, owner)
+                                    : instance(type, owner);
                 };
         boolean isAbsent = component.type().nullable() && known.isEmpty();
-        return isAbsent ? "null" : known.orElseGet(() -> otherwise(type));
+        return isAbsent ? "null" : known.orElseGet(() -> placeholder(type));
     }
 
     private static Optional<String> text(String word, Owner owner) {
@@ -136,7 +138,7 @@ final class ErrorValues {
         if (CODES.contains(word)) {
             return Optional.of("fault.code()");
         }
-        if (!owner.isOfFault() && PLACES.contains(word)) {
+        if (!owner.isOfFault() && LOCATIONS.contains(word)) {
             return Optional.of(owner.source() + ".name()");
         }
         return PATHS.contains(word) ? Optional.of("path") : Optional.empty();
@@ -151,31 +153,31 @@ final class ErrorValues {
         var element = type.substring("List<".length(), type.length() - 1);
         boolean isText = element.equals("String") || element.equals("Object");
         if (!owner.isOfFault()) {
-            return isText && PLACES.contains(word)
+            return isText && LOCATIONS.contains(word)
                     ? Optional.of("List.of(" + owner.source() + ".name())")
                     : Optional.empty();
         }
         var each = new Owner(owner.type(), owner.name(), "each", owner.depth());
-        return (isText ? Optional.of("each.sentence()") : made(element, each))
+        return (isText ? Optional.of("each.sentence()") : instance(element, each))
                 .map(
-                        made ->
+                        instance ->
                                 "fault.reasons().stream()\n        .map(each -> %s)\n        .toList()"
-                                        .formatted(indented(made)));
+                                        .formatted(indented(instance)));
     }
 
     /** A new record, also the first of a sealed interface, or an enum constant; else empty. */
-    private Optional<String> made(String type, Owner owner) {
-        var within = owner.type().within();
+    private Optional<String> instance(String type, Owner owner) {
+        var within = owner.type().nestedTypes();
         return find(type, within)
-                .map(each -> made(each, owner, owner.name() + "." + type))
-                .orElseGet(() -> find(type, all).flatMap(each -> made(each, owner, type)));
+                .map(each -> instance(each, owner, owner.name() + "." + type))
+                .orElseGet(() -> find(type, all).flatMap(each -> instance(each, owner, type)));
     }
 
     private static Optional<Declaration> find(String name, List<Declaration> declarations) {
         return declarations.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    private Optional<String> made(Declaration declaration, Owner owner, String name) {
+    private Optional<String> instance(Declaration declaration, Owner owner, String name) {
         return switch (declaration) {
             case RecordType part when owner.depth() < DEPTH_MAX -> {
                 var values = values(new Owner(part, name, owner.source(), owner.depth() + 1));
@@ -184,7 +186,7 @@ final class ErrorValues {
             case EnumType constants -> Optional.of(name + "." + constant(constants));
             case ChoiceType choice ->
                     find(choice.records().getFirst(), all)
-                            .flatMap(each -> made(each, owner, each.name()));
+                            .flatMap(each -> instance(each, owner, each.name()));
             case RecordType _ -> Optional.empty();
         };
     }
@@ -213,13 +215,13 @@ final class ErrorValues {
                 .orElse(names.getLast());
     }
 
-    private static String otherwise(String type) {
+    private static String placeholder(String type) {
         if (type.startsWith("Set<")) {
             return "java.util.Set.of()";
         }
         return type.startsWith("List<") || type.startsWith("Map<")
                 ? type.substring(0, type.indexOf('<')) + ".of()"
-                : OTHERS.getOrDefault(
+                : PLACEHOLDERS.getOrDefault(
                         type, type.matches("String|Object") ? "fault.summary()" : "null");
     }
 }

@@ -65,9 +65,9 @@ final class JavaDoc {
     /** Paragraphs and items of lists. */
     private static List<String> blocks(String description) {
         var text = BREAK.matcher(description).replaceAll("\n\n");
-        var apart = ITEM.matcher(MARK.matcher(text).replaceAll("")).replaceAll("\n\n$0");
-        return apart.strip().lines().anyMatch(each -> !each.isBlank())
-                ? List.of(apart.strip().split("\\R\\s*\\R"))
+        var separated = ITEM.matcher(MARK.matcher(text).replaceAll("")).replaceAll("\n\n$0");
+        return separated.strip().lines().anyMatch(each -> !each.isBlank())
+                ? List.of(separated.strip().split("\\R\\s*\\R"))
                 : List.of();
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record JavaType(String text, Set<String> imports, boolean nullable, boolean isObject) {
 
-    static final JavaType NOTHING = of("void");
+    static final JavaType VOID = of("void");
 
     /** Any JSON value, including null. */
     static final JavaType ANYTHING = new JavaType("Object", Set.of(), true, true);
@@ -59,7 +59,7 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
     }
 
     /** {@code List<...>} of this type, or another generic type with this as its last argument. */
-    JavaType in(String canonicalName, String... before) {
+    JavaType wrappedIn(String canonicalName, String... before) {
         var generic = imported(canonicalName);
         var all = new TreeSet<>(imports);
         all.addAll(generic.imports);
@@ -79,12 +79,12 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
     }
 
     /** Adds constraints to an element type, with canonical names until they are imported. */
-    JavaType limited(List<Method.Annotation> limits) {
-        if (nullable || limits.isEmpty() || text.contains("<")) {
+    JavaType withConstraints(List<Method.Annotation> constraints) {
+        if (nullable || constraints.isEmpty() || text.contains("<")) {
             return this;
         }
         var annotations =
-                limits.stream()
+                constraints.stream()
                         .map(each -> "@" + each.canonicalName() + each.arguments() + " ")
                         .collect(Collectors.joining());
         return new JavaType(annotations + boxed().text, imports, false, isObject);
@@ -93,7 +93,7 @@ record JavaType(String text, Set<String> imports, boolean nullable, boolean isOb
     /** Wraps this result in a {@code Reply}, which has status and headers. */
     JavaType withHeaders() {
         var value = nullable ? withNullable() : boxed();
-        var text = equals(NOTHING) ? "Void" : value.text;
+        var text = equals(VOID) ? "Void" : value.text;
         return new JavaType(REPLY + "<" + text + ">", value.imports, false, isObject);
     }
 

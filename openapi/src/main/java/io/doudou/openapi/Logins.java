@@ -39,7 +39,7 @@ final class Logins {
     }
 
     /** Whether an operation is public in a document whose other operations need a login. */
-    boolean isNotNeeded(Node operation) {
+    boolean isPublic(Node operation) {
         var needed = requirements(operation);
         boolean isOpen =
                 needed.isEmpty() || needed.stream().anyMatch(each -> each.members().isEmpty());
@@ -66,7 +66,7 @@ final class Logins {
         }
         return roles.size() == 1
                 ? new Annotation(ROLES_ALLOWED, roles.first(), false)
-                : new Annotation(ROLES_ALLOWED, Media.listed(roles), true);
+                : new Annotation(ROLES_ALLOWED, Media.arrayLiteral(roles), true);
     }
 
     private List<Node> requirements(Node operation) {
@@ -99,8 +99,8 @@ final class Logins {
         }
         var outcome = outcome(found.isEmpty());
         others.forEach(each -> omissions.add(each.place(), outcome + ": " + each.reason()));
-        boolean needsStandIn = side == Side.SERVER && found.isEmpty() && !others.isEmpty();
-        return needsStandIn ? List.of(BEARER) : List.copyOf(found);
+        boolean needsFallback = side == Side.SERVER && found.isEmpty() && !others.isEmpty();
+        return needsFallback ? List.of(BEARER) : List.copyOf(found);
     }
 
     private String outcome(boolean hasNoOther) {
@@ -116,8 +116,8 @@ final class Logins {
         var uses = new LinkedHashMap<String, Node>();
         addUses(root, uses);
         root.at(root.at("paths").exists() ? "paths" : "webhooks")
-                .reachedMembers()
-                .flatMap(Node::reachedMembers)
+                .resolvedMembers()
+                .flatMap(Node::resolvedMembers)
                 .forEach(operation -> addUses(operation, uses));
         return uses;
     }
@@ -133,8 +133,8 @@ final class Logins {
         }
         try {
             return ofScheme(scheme.target());
-        } catch (DocumentProblem lost) {
-            var reason = String.valueOf(lost.getMessage()).replace(scheme.place() + ": ", "");
+        } catch (DocumentProblem failure) {
+            var reason = String.valueOf(failure.getMessage()).replace(scheme.location() + ": ", "");
             return new Unsupported(scheme, reason);
         }
     }
@@ -144,7 +144,7 @@ final class Logins {
             case "basic" -> new Supported(BASIC);
             case "http" -> ofHttp(scheme);
             case "apikey" -> ofKey(scheme);
-            case "oauth2" -> new Supported(ofProgram(scheme));
+            case "oauth2" -> new Supported(ofClientCredentials(scheme));
             case "openidconnect" -> new Supported(BEARER);
             case "mutualtls" -> new Unsupported(scheme, certificates());
             default -> unsupported(scheme, "the type '" + scheme.text("type") + "'");
@@ -180,7 +180,7 @@ final class Logins {
     }
 
     /** Only the client credentials flow lets a program get tokens by itself. */
-    private static String ofProgram(Node scheme) {
+    private static String ofClientCredentials(Node scheme) {
         var flow =
                 scheme.text("flow").equals("application")
                         ? scheme

@@ -62,7 +62,7 @@ record Media(Kind kind, String name, String type, Node schema) {
      * Whether a service can decode this media type into the same value as the JSON body: XML, a
      * form for an object, or JSON under an unusual name.
      */
-    boolean isInPlaceOf(Media json) {
+    boolean isAlternativeTo(Media json) {
         boolean isForm =
                 type.equals(URLENCODED)
                         && (!schema.exists() || !Schema.of(schema).type().equals("array"));
@@ -73,8 +73,8 @@ record Media(Kind kind, String name, String type, Node schema) {
     /** Whether any operation consumes or produces XML besides JSON. */
     static boolean isXmlUsed(Node root) {
         return root.at("paths")
-                .reachedMembers()
-                .flatMap(Node::reachedMembers)
+                .resolvedMembers()
+                .flatMap(Node::resolvedMembers)
                 .flatMap(Media::bodies)
                 .map(body -> all(body.at("content").members()))
                 .anyMatch(
@@ -85,8 +85,8 @@ record Media(Kind kind, String name, String type, Node schema) {
 
     private static Stream<Node> bodies(Node operation) {
         return Stream.concat(
-                operation.at("requestBody").reached().stream(),
-                operation.at("responses").reachedMembers());
+                operation.at("requestBody").resolved().stream(),
+                operation.at("responses").resolvedMembers());
     }
 
     /** The XML media type in the list, if any. */
@@ -95,9 +95,9 @@ record Media(Kind kind, String name, String type, Node schema) {
     }
 
     private static Media of(String type, Node node) {
-        var said = type.replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
+        var declared = type.replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
         // Some documents have words such as "file" here, which are not media types.
-        var plain = said.contains("/") ? said : "application/octet-stream";
+        var plain = declared.contains("/") ? declared : "application/octet-stream";
         return new Media(kind(plain, node.at("schema")), type, plain, node.at("schema"));
     }
 
@@ -120,18 +120,18 @@ record Media(Kind kind, String name, String type, Node schema) {
     }
 
     private static boolean isBinary(Node schema) {
-        return schema.reached().filter(each -> each.text("format").equals("binary")).isPresent();
+        return schema.resolved().filter(each -> each.text("format").equals("binary")).isPresent();
     }
 
     private static boolean hasFile(Node schema) {
-        return schema.reached().stream()
+        return schema.resolved().stream()
                 .flatMap(each -> Schema.of(each).fields().values().stream())
                 .anyMatch(Media::isFile);
     }
 
     /** Whether a field of a form is a file, or several. */
     static boolean isFile(Node field) {
-        var reached = field.reached();
+        var reached = field.resolved();
         if (reached.isEmpty()) {
             return false;
         }
@@ -154,7 +154,7 @@ record Media(Kind kind, String name, String type, Node schema) {
     }
 
     /** Formats strings as an array value of an annotation. */
-    static String listed(Collection<String> types) {
+    static String arrayLiteral(Collection<String> types) {
         return types.stream().map(SourceFile::quoted).collect(Collectors.joining(", ", "{", "}"));
     }
 }

@@ -18,11 +18,11 @@ final class Names {
             Pattern.compile("\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{Ll}\\p{Lo}]+|\\p{Lu}|\\p{Nd}+");
 
     /** Words that are not keywords, but cannot be the name of a type. */
-    private static final Set<String> NO_TYPES =
+    private static final Set<String> RESTRICTED_IDENTIFIERS =
             Set.of("record", "sealed", "permits", "var", "yield", "when");
 
     /** The methods of {@code Object}, whose names a record component cannot have. */
-    private static final Set<String> OF_OBJECT =
+    private static final Set<String> OBJECT_METHODS =
             Set.of(
                     "clone",
                     "finalize",
@@ -59,7 +59,7 @@ final class Names {
                                         .map(Names::capital)
                                         .collect(Collectors.joining());
         var legal = legal(joined, "value");
-        return OF_OBJECT.contains(legal) ? legal + "Value" : legal;
+        return OBJECT_METHODS.contains(legal) ? legal + "Value" : legal;
     }
 
     /** {@code in stock} as {@code IN_STOCK}. */
@@ -89,21 +89,21 @@ final class Names {
     }
 
     /** Makes a name unique, ignoring case, by appending a number if necessary. */
-    static String free(String name, Set<String> taken) {
-        var free = name;
-        for (int i = 2; !taken.add(free.toLowerCase(Locale.ROOT)); i++) {
-            free = name + i;
+    static String unique(String name, Set<String> taken) {
+        var unique = name;
+        for (int i = 2; !taken.add(unique.toLowerCase(Locale.ROOT)); i++) {
+            unique = name + i;
         }
-        return free;
+        return unique;
     }
 
     /** Makes a name unique in a case-sensitive scope. */
-    static String freeMember(String name, Set<String> taken) {
-        var free = name;
-        for (int i = 2; !taken.add(free); i++) {
-            free = name + i;
+    static String uniqueMember(String name, Set<String> taken) {
+        var unique = name;
+        for (int i = 2; !taken.add(unique); i++) {
+            unique = name + i;
         }
-        return free;
+        return unique;
     }
 
     static Set<String> scope() {
@@ -116,19 +116,19 @@ final class Names {
 
     private static String capital(String word) {
         var rest = word.substring(1);
-        boolean isLoud = word.length() > 1 && word.equals(word.toUpperCase(Locale.ROOT));
+        boolean isAllCaps = word.length() > 1 && word.equals(word.toUpperCase(Locale.ROOT));
         return word.substring(0, 1).toUpperCase(Locale.ROOT)
-                + (isLoud ? rest.toLowerCase(Locale.ROOT) : rest);
+                + (isAllCaps ? rest.toLowerCase(Locale.ROOT) : rest);
     }
 
-    private static String legal(String joined, String instead) {
+    private static String legal(String joined, String fallback) {
         if (joined.isEmpty()) {
-            return instead;
+            return fallback;
         }
         if (!Character.isJavaIdentifierStart(joined.charAt(0))) {
-            return instead + joined;
+            return fallback + joined;
         }
-        return SourceVersion.isName(joined) && !NO_TYPES.contains(joined)
+        return SourceVersion.isName(joined) && !RESTRICTED_IDENTIFIERS.contains(joined)
                 ? joined
                 : joined + "Value";
     }

@@ -40,11 +40,11 @@ final class Node {
     }
 
     /** The location for messages: {@code petstore.yaml: paths./pet.get}. */
-    String place() {
+    String location() {
         var path = pointer.isEmpty() ? "" : pointer.substring(1).replace('/', '.');
-        var place = Documents.name(file) + (path.isEmpty() ? "" : ": " + decoded(path));
+        var location = Documents.name(file) + (path.isEmpty() ? "" : ": " + decoded(path));
         // Names from an untrusted document must not send control codes to the terminal.
-        return place.replaceAll("\\p{Cntrl}", "?");
+        return location.replaceAll("\\p{Cntrl}", "?");
     }
 
     /** The last segment of the JSON pointer. */
@@ -104,7 +104,7 @@ final class Node {
         var found = this;
         for (int i = 0; found.at("$ref").value instanceof String reference; i++) {
             if (i == REFERENCES_MAX) {
-                throw new DocumentProblem(place() + ": the reference is circular");
+                throw new DocumentProblem(location() + ": the reference is circular");
             }
             found = documents.target(found, reference);
         }
@@ -112,31 +112,31 @@ final class Node {
     }
 
     /** Like {@link #target}, but empty if the reference is broken. */
-    Optional<Node> reached() {
+    Optional<Node> resolved() {
         try {
             return Optional.of(target());
-        } catch (DocumentProblem lost) {
+        } catch (DocumentProblem failure) {
             return Optional.empty();
         }
     }
 
-    /** Like {@link #reached()}, and reports a broken reference as an omission. */
-    Optional<Node> reached(Omissions omissions) {
+    /** Like {@link #resolved()}, and reports a broken reference as an omission. */
+    Optional<Node> resolved(Omissions omissions) {
         try {
             return Optional.of(target());
-        } catch (DocumentProblem lost) {
-            omissions.add(this, "is left out", lost);
+        } catch (DocumentProblem failure) {
+            omissions.add(this, "is left out", failure);
             return Optional.empty();
         }
     }
 
     /** The members, or the targets of their references, without broken ones. */
-    Stream<Node> reachedMembers() {
-        return members().values().stream().flatMap(each -> each.reached().stream());
+    Stream<Node> resolvedMembers() {
+        return members().values().stream().flatMap(each -> each.resolved().stream());
     }
 
     /** Resolves a JSON pointer, following references; the empty pointer is the root. */
-    Node below(String path) {
+    Node atPointer(String path) {
         var found = this;
         for (var name : path.split("/")) {
             if (!name.isEmpty()) {
@@ -147,10 +147,10 @@ final class Node {
     }
 
     private Node step(String name) {
-        var isPlace = value instanceof List<?> && name.matches("\\d{1,6}");
-        var items = isPlace ? items() : List.<Node>of();
-        int place = isPlace ? Integer.parseInt(name) : 0;
-        return place < items.size() ? items.get(place) : at(name);
+        var isIndex = value instanceof List<?> && name.matches("\\d{1,6}");
+        var items = isIndex ? items() : List.<Node>of();
+        int index = isIndex ? Integer.parseInt(name) : 0;
+        return index < items.size() ? items.get(index) : at(name);
     }
 
     /** A string, number or boolean as a string; empty for anything else. */

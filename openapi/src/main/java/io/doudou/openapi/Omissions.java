@@ -7,19 +7,19 @@ import java.util.Set;
 /** Collects the parts of a document that the sources leave out, each with its location. */
 final class Omissions {
 
-    private final Set<String> sentences = new LinkedHashSet<>();
+    private final Set<String> messages = new LinkedHashSet<>();
 
-    void add(Node place, String sentence) {
-        sentences.add(place.place() + " " + sentence);
+    void add(Node node, String message) {
+        messages.add(node.location() + " " + message);
     }
 
     /** Adds an omission with its reason, which may itself begin with the location. */
-    void add(Node place, String sentence, DocumentProblem reason) {
-        var why = String.valueOf(reason.getMessage()).replace(place.place() + ": ", "");
-        add(place, sentence + ": " + why);
+    void add(Node node, String message, DocumentProblem reason) {
+        var why = String.valueOf(reason.getMessage()).replace(node.location() + ": ", "");
+        add(node, message + ": " + why);
     }
 
-    List<String> sentences() {
-        return List.copyOf(sentences);
+    List<String> messages() {
+        return List.copyOf(messages);
     }
 }

@@ -25,10 +25,11 @@ final class Operations {
     private static final Annotation PERMIT_ALL =
             new Annotation("jakarta.annotation.security.PermitAll", null, false);
 
-    private static final Set<String> OTHER_VERBS = Set.of("head", "options", "trace", "query");
+    private static final Set<String> UNSUPPORTED_VERBS =
+            Set.of("head", "options", "trace", "query");
 
     /** Path prefixes such as {@code /api/v1}, which do not name a resource. */
-    private static final Pattern OF_ALL_PATHS =
+    private static final Pattern COMMON_PREFIX =
             Pattern.compile("^/*((api|rest|v?\\d[\\w.-]*)/+(?=[^/{]))*");
 
     private static final Pattern PATH = Pattern.compile("(?:/(?:[^/?#\\s{}]|\\{\\w+})*)+");
@@ -77,7 +78,7 @@ final class Operations {
         String group() {
             var tags = node.at("tags").items();
             return tags.isEmpty()
-                    ? OF_ALL_PATHS.matcher(path).replaceFirst("").replaceFirst("[/?].*", "")
+                    ? COMMON_PREFIX.matcher(path).replaceFirst("").replaceFirst("[/?].*", "")
                     : tags.getFirst().text();
         }
 
@@ -92,8 +93,8 @@ final class Operations {
     Map<String, List<Operation>> groups(Node root) {
         var groups = new LinkedHashMap<String, List<Operation>>();
         for (var item : items(root).entrySet()) {
-            var reached = item.getValue().reached(omissions);
-            var operations = reached.map(each -> of(item.getKey(), each)).orElse(List.of());
+            var resolved = item.getValue().resolved(omissions);
+            var operations = resolved.map(each -> of(item.getKey(), each)).orElse(List.of());
             for (var each : operations) {
                 groups.computeIfAbsent(each.group(), _ -> new ArrayList<>()).add(each);
             }
@@ -121,9 +122,9 @@ final class Operations {
             var verb = member.getKey();
             var node = member.getValue();
             if (VERBS.containsKey(verb)) {
-                node.reached(omissions)
+                node.resolved(omissions)
                         .ifPresent(each -> operations.add(new Operation(verb, path, item, each)));
-            } else if (OTHER_VERBS.contains(verb)) {
+            } else if (UNSUPPORTED_VERBS.contains(verb)) {
                 omissions.add(node, "is left out: the verb is not supported");
             }
         }
@@ -132,14 +133,14 @@ final class Operations {
 
     /** The method of an operation; empty, and reported as an omission, if it is not supported. */
     Optional<Method> method(
-            Operation operation, Scope scope, Set<String> taken, Refusals refusals) {
-        var draft = new Draft(operation, scope, refusals);
+            Operation operation, Scope scope, Set<String> taken, Rejections rejections) {
+        var draft = new Draft(operation, scope, rejections);
         var reason = reason(draft);
         if (!reason.isEmpty()) {
             omissions.add(operation.node(), "is left out: " + reason);
             return Optional.empty();
         }
-        var name = Names.freeMember(operation.name(), taken);
+        var name = Names.uniqueMember(operation.name(), taken);
         return Optional.of(draft.method(name));
     }
 
@@ -147,8 +148,8 @@ final class Operations {
     private static String reason(Draft draft) {
         try {
             return draft.fill();
-        } catch (DocumentProblem lost) {
-            return String.valueOf(lost.getMessage());
+        } catch (DocumentProblem failure) {
+            return String.valueOf(failure.getMessage());
         }
     }
 
@@ -157,17 +158,17 @@ final class Operations {
 
         private final Operation operation;
         private final Scope scope;
-        private final Refusals refusals;
+        private final Rejections rejections;
         private final boolean hasBodyVerb;
         private final List<Parameter> parameters = new ArrayList<>();
         private final List<Annotation> annotations = new ArrayList<>();
         private final Set<String> taken = Names.scope();
         private final PathTemplate template;
         private String path;
-        private JavaType result = JavaType.NOTHING;
+        private JavaType result = JavaType.VOID;
 
-        Draft(Operation operation, Scope scope, Refusals refusals) {
-            this.refusals = refusals;
+        Draft(Operation operation, Scope scope, Rejections rejections) {
+            this.rejections = rejections;
             this.operation = operation;
             this.scope = scope;
             this.template = new PathTemplate(operation.path());
@@ -239,11 +240,11 @@ final class Operations {
             if (wireName.isBlank()) {
                 return "a parameter has no name";
             }
-            if (in.equals("header") && isOfProtocol(wireName)) {
+            if (in.equals("header") && isReservedHeader(wireName)) {
                 return "";
             }
             boolean isRequired = node.isTrue("required") || in.equals("path");
-            var name = Names.freeMember(Names.member(wireName), taken);
+            var name = Names.uniqueMember(Names.member(wireName), taken);
             var type = parameterType(node, wireName);
             var style = new ParameterStyle(node);
             var annotations = new ArrayList<Annotation>();
@@ -274,9 +275,9 @@ final class Operations {
                 annotations.add(new Annotation("DeepObject"));
             } else if (type.isListOfScalars()) {
                 annotations.addAll(style.separator());
-            } else if (type.isObject() && (!in.equals("query") || !isSpread(node))) {
-                boolean isSeveral = !Set.of("path", "header").contains(in) && style.isExploded();
-                if (isSeveral && Schema.of(node.at("schema")).choices().isEmpty()) {
+            } else if (type.isObject() && (!in.equals("query") || !isFlattenable(node))) {
+                boolean isExploded = !Set.of("path", "header").contains(in) && style.isExploded();
+                if (isExploded && Schema.of(node.at("schema")).choices().isEmpty()) {
                     return unsupported(node, isRequired, "an object in a " + in + " parameter");
                 }
                 omissions.add(node, "is a text, which callers write themselves");
@@ -312,7 +313,7 @@ final class Operations {
         }
 
         /** Whether each property of an object is a separate parameter. */
-        private boolean isSpread(Node node) {
+        private boolean isFlattenable(Node node) {
             if (isDeep(node)) {
                 return true;
             }
@@ -345,7 +346,7 @@ final class Operations {
         /**
          * OpenAPI ignores these header parameters, because other parts of a document define them.
          */
-        private static boolean isOfProtocol(String header) {
+        private static boolean isReservedHeader(String header) {
             return Set.of("accept", "content-type", "authorization")
                     .contains(header.toLowerCase(Locale.ROOT));
         }
@@ -383,23 +384,23 @@ final class Operations {
                 return unsupported(body, isRequired, media.type() + " in a " + operation.verb());
             }
             switch (media.kind()) {
-                case JSON -> addJson(body, media, isRequired, others(body, media));
+                case JSON -> addJson(body, media, isRequired, alternativeTypes(body, media));
                 case FORM, MULTIPART ->
                         addFields(media, body.at("content").at(media.name()).at("encoding"));
                 case TEXT, BINARY -> {
                     boolean isText = media.kind() == Media.Kind.TEXT;
                     var type = isText ? JavaType.TEXT : JavaType.INPUT_STREAM;
-                    var annotation = whole(media, content);
-                    var name = Names.freeMember(isText ? "text" : "content", taken);
+                    var annotation = contentAnnotation(media, content);
+                    var name = Names.uniqueMember(isText ? "text" : "content", taken);
                     boolean isGiven = isRequired || side == Side.CALLER;
                     add(name, isGiven ? type : type.orNull(), List.of(annotation), body);
                 }
                 case STREAM ->
                         add(
-                                Names.freeMember("items", taken),
+                                Names.uniqueMember("items", taken),
                                 schemas.type(media.schema(), scope, operation.name() + " item")
                                         .neverNull()
-                                        .in("io.doudou.stream.Source"),
+                                        .wrappedIn("io.doudou.stream.Source"),
                                 List.of(),
                                 body);
             }
@@ -407,14 +408,14 @@ final class Operations {
         }
 
         /** The media types that a service accepts as alternatives to JSON. */
-        private List<String> others(Node body, Media json) {
+        private List<String> alternativeTypes(Node body, Media json) {
             if (side == Side.CALLER) {
                 return List.of();
             }
             var others = new ArrayList<String>();
             var content = body.at("content");
             for (var each : Media.all(content.members())) {
-                if (each.isInPlaceOf(json)) {
+                if (each.isAlternativeTo(json)) {
                     others.add(each.type());
                 } else if (each.kind() != Media.Kind.JSON) {
                     omissions.add(
@@ -426,21 +427,24 @@ final class Operations {
 
         private void addJson(Node body, Media media, boolean isRequired, List<String> others) {
             var type = schemas.type(media.schema(), scope, operation.name() + " body");
-            var name = Names.freeMember(bodyName(type), taken);
-            var usual = media.type().equals("application/json") || media.type().contains("*");
+            var name = Names.uniqueMember(bodyName(type), taken);
+            var isPlainJson = media.type().equals("application/json") || media.type().contains("*");
             // Without @Body, scalars would be form fields, and a DELETE's object would be in the
             // query.
-            boolean isMarked = !usual || !hasBodyVerb || !type.isObject() || !others.isEmpty();
+            boolean needsAnnotation =
+                    !isPlainJson || !hasBodyVerb || !type.isObject() || !others.isEmpty();
             add(
                     name,
                     isRequired ? type : type.orNull(),
-                    isMarked ? List.of(marked(usual ? "" : media.type(), others)) : List.of(),
+                    needsAnnotation
+                            ? List.of(bodyAnnotation(isPlainJson ? "" : media.type(), others))
+                            : List.of(),
                     media.schema(),
                     body.text("description"));
         }
 
         /** Clients send one media type; services accept all of the same kind. */
-        private Annotation whole(Media media, Map<String, Node> content) {
+        private Annotation contentAnnotation(Media media, Map<String, Node> content) {
             var types = new LinkedHashSet<>(Set.of(media.sentType()));
             if (side == Side.SERVER) {
                 Media.all(content).stream()
@@ -449,17 +453,17 @@ final class Operations {
             }
             return types.size() == 1
                     ? new Annotation("Content", media.sentType())
-                    : new Annotation("io.doudou.service.Content", Media.listed(types), true);
+                    : new Annotation("io.doudou.service.Content", Media.arrayLiteral(types), true);
         }
 
-        private static Annotation marked(String type, List<String> others) {
+        private static Annotation bodyAnnotation(String type, List<String> others) {
             if (others.isEmpty()) {
                 return new Annotation("Body", type.isEmpty() ? null : type);
             }
             var also =
                     others.size() == 1
                             ? SourceFile.quoted(others.getFirst())
-                            : Media.listed(others);
+                            : Media.arrayLiteral(others);
             return new Annotation(
                     "io.doudou.service.Body",
                     (type.isEmpty() ? "" : "value = " + SourceFile.quoted(type) + ", ")
@@ -490,7 +494,7 @@ final class Operations {
             for (var field : object.fields().entrySet()) {
                 var wireName = field.getKey();
                 var type = fieldType(Schema.withoutEmptyText(field.getValue()), wireName);
-                var name = Names.freeMember(Names.member(wireName), taken);
+                var name = Names.uniqueMember(Names.member(wireName), taken);
                 var annotations = new ArrayList<Annotation>();
                 if (!name.equals(wireName)) {
                     annotations.add(new Annotation("JsonName", wireName));
@@ -516,13 +520,13 @@ final class Operations {
                 return texts.of(node, scope, name);
             }
             var file = JavaType.imported("io.doudou.service.Upload");
-            return Schema.of(node).type().equals("array") ? file.in("java.util.List") : file;
+            return Schema.of(node).type().equals("array") ? file.wrappedIn("java.util.List") : file;
         }
 
         private void addResult() {
             var results = new Results(operation, scope, schemas, omissions, side);
             if (side == Side.SERVER) {
-                refusals.annotation(operation, results.status()).ifPresent(annotations::add);
+                rejections.annotation(operation, results.status()).ifPresent(annotations::add);
             }
             var found = results.result(headers);
             annotations.addAll(found.annotations());
@@ -530,7 +534,7 @@ final class Operations {
         }
 
         Method method(String name) {
-            if (side == Side.SERVER && logins.isNotNeeded(operation.node())) {
+            if (side == Side.SERVER && logins.isPublic(operation.node())) {
                 annotations.add(PERMIT_ALL);
             } else if (side == Side.SERVER && !logins.settings().isEmpty()) {
                 annotations.add(logins.rolesAllowed(operation.node()));

@@ -14,7 +14,7 @@ import java.util.Set;
 final class Results {
 
     /** The headers whose values a {@code Download} has. */
-    private static final Set<String> OF_DOWNLOADS =
+    private static final Set<String> DOWNLOAD_HEADERS =
             Set.of("content-disposition", "content-length", "content-type");
 
     private final Operation operation;
@@ -48,9 +48,9 @@ final class Results {
      * How the response headers of a document are handled.
      *
      * @param areReturned whether methods return them
-     * @param lost the headers already reported as omitted, since some occur in every operation
+     * @param reported the headers already reported as omitted, since some occur in every operation
      */
-    record Headers(boolean areReturned, Set<String> lost) {}
+    record Headers(boolean areReturned, Set<String> reported) {}
 
     /** The type without headers. */
     private JavaType value() {
@@ -59,22 +59,22 @@ final class Results {
         if (content.isEmpty()) {
             typeOfEmptyResponse()
                     .ifPresent(type -> annotations.add(new Annotation("Content", type)));
-            return JavaType.NOTHING;
+            return JavaType.VOID;
         }
         var media = Media.of(content);
-        schemas.exemplify(media.schema(), success.target().at("content").at(media.name()));
+        schemas.addExample(media.schema(), success.target().at("content").at(media.name()));
         return switch (media.kind()) {
             case JSON -> {
                 var result = json(media);
-                boolean isNamed =
+                boolean isCustomJson =
                         media.type().endsWith("+json")
                                 && result.isObject()
                                 && !result.text().equals("Object");
                 var xml = Media.xmlType(Media.all(content));
-                if (side == Side.SERVER && isNamed) {
+                if (side == Side.SERVER && isCustomJson) {
                     annotations.add(new Annotation("Content", media.sentType()));
                 } else if (side == Side.SERVER && xml.isPresent()) {
-                    var types = Media.listed(List.of("application/json", xml.get()));
+                    var types = Media.arrayLiteral(List.of("application/json", xml.get()));
                     annotations.add(new Annotation("io.doudou.service.Content", types, true));
                 }
                 yield result;
@@ -121,8 +121,9 @@ final class Results {
         }
         for (var name : headers.members().keySet()) {
             var header = name.toLowerCase(Locale.ROOT);
-            boolean isKept = result.text().endsWith(".Download") && OF_DOWNLOADS.contains(header);
-            if (!isKept && returned.lost().add(header)) {
+            boolean isKept =
+                    result.text().endsWith(".Download") && DOWNLOAD_HEADERS.contains(header);
+            if (!isKept && returned.reported().add(header)) {
                 var why = isStream ? ", because the result is a stream" : " without --headers";
                 omissions.add(headers.at(name), "is not returned" + why);
             }
@@ -158,7 +159,7 @@ final class Results {
 
     /** A service returns the first alternative, because an example of any JSON is useless. */
     private JavaType firstChoice(Node schema, JavaType otherwise) {
-        return schema.reached().stream()
+        return schema.resolved().stream()
                 .flatMap(each -> Schema.of(each).choices().stream())
                 .findFirst()
                 .map(each -> schemas.type(each, scope, operation.name() + " result"))
@@ -172,7 +173,7 @@ final class Results {
         if (isJson) {
             return schemas.type(media.schema(), scope, operation.name() + " item")
                     .neverNull()
-                    .in("io.doudou.stream.Source");
+                    .wrappedIn("io.doudou.stream.Source");
         }
         annotations.add(new Annotation("Content", media.sentType()));
         return JavaType.INPUT_STREAM;
@@ -184,8 +185,8 @@ final class Results {
         if (!success.exists() && typeOfEmptyResponse().isPresent()) {
             return ""; // 204, because clients try to parse a 200 that has a Content-Type.
         }
-        boolean isUsual = success.name().equals(content(success).isEmpty() ? "204" : "200");
-        return !isUsual && success.name().matches("2\\d\\d") ? success.name() : "";
+        boolean isDefault = success.name().equals(content(success).isEmpty() ? "204" : "200");
+        return !isDefault && success.name().matches("2\\d\\d") ? success.name() : "";
     }
 
     /** The successful response with the lowest status, preferring those with a body. */

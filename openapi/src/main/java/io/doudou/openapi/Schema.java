@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Schema {
 
     /** The keywords that define a value's type, and do not only constrain it. */
-    private static final List<String> OF_TYPES =
+    private static final List<String> TYPE_KEYWORDS =
             List.of(
                     "$ref",
                     "type",
@@ -94,7 +94,7 @@ final class Schema {
     /** The parts of {@code oneOf} or {@code anyOf}, including the one for null. */
     private List<Node> alternatives() {
         var one = node.at("oneOf").items();
-        return reached(one.isEmpty() ? node.at("anyOf").items() : one);
+        return resolvable(one.isEmpty() ? node.at("anyOf").items() : one);
     }
 
     /**
@@ -112,17 +112,17 @@ final class Schema {
     private List<Node> types() {
         return alternatives().stream()
                 .filter(each -> !isNull(each))
-                .filter(Schema::saysType)
+                .filter(Schema::definesType)
                 .toList();
     }
 
-    private static boolean saysType(Node part) {
-        return OF_TYPES.stream().anyMatch(name -> part.at(name).exists());
+    private static boolean definesType(Node part) {
+        return TYPE_KEYWORDS.stream().anyMatch(name -> part.at(name).exists());
     }
 
     /** The only alternative to the empty string, which forms use for an absent value. */
     static Node withoutEmptyText(Node node) {
-        if (node.reached().isEmpty()) {
+        if (node.resolved().isEmpty()) {
             return node;
         }
         var others =
@@ -138,19 +138,19 @@ final class Schema {
     }
 
     /** The schema that has the constraints: the only non-null alternative, or this one. */
-    static Node limited(Node node) {
+    static Node withConstraints(Node node) {
         var target = node.target();
         var choices = new Schema(target).choices();
-        return choices.size() == 1 ? limited(choices.getFirst()) : target;
+        return choices.size() == 1 ? withConstraints(choices.getFirst()) : target;
     }
 
     /**
      * The named schema that this one only annotates. Before OpenAPI 3.1 a reference cannot have
      * siblings, so documents wrap it in an {@code allOf}.
      */
-    Optional<Node> same() {
-        var types = parts().stream().filter(Schema::saysType).toList();
-        boolean saysMore =
+    Optional<Node> aliasTarget() {
+        var types = parts().stream().filter(Schema::definesType).toList();
+        boolean addsKeywords =
                 Stream.of(
                                 "properties",
                                 "required",
@@ -159,18 +159,18 @@ final class Schema {
                                 "enum",
                                 "additionalProperties")
                         .anyMatch(name -> node.at(name).exists());
-        return types.size() == 1 && types.getFirst().at("$ref").exists() && !saysMore
+        return types.size() == 1 && types.getFirst().at("$ref").exists() && !addsKeywords
                 ? Optional.of(types.getFirst())
                 : Optional.empty();
     }
 
     List<Node> parts() {
-        return reached(node.at("allOf").items());
+        return resolvable(node.at("allOf").items());
     }
 
     /** Drops broken references, which {@link Choices} reports. */
-    private static List<Node> reached(List<Node> parts) {
-        return parts.stream().filter(each -> each.reached().isPresent()).toList();
+    private static List<Node> resolvable(List<Node> parts) {
+        return parts.stream().filter(each -> each.resolved().isPresent()).toList();
     }
 
     /**
@@ -193,9 +193,9 @@ final class Schema {
             if (texts.isEmpty()) {
                 return List.of();
             }
-            boolean isOne = choice.at("const").exists();
-            var title = isOne ? choice.text("title") : "";
-            var doc = isOne ? choice.text("description") : "";
+            boolean isConst = choice.at("const").exists();
+            var title = isConst ? choice.text("title") : "";
+            var doc = isConst ? choice.text("description") : "";
             texts.forEach(text -> constants.putIfAbsent(text, new Constant(text, title, doc)));
         }
         return List.copyOf(constants.values());
@@ -247,7 +247,7 @@ final class Schema {
 
     /** A repeated property without a type of its own only adds to the inherited one. */
     private static Node refined(Node inherited, Node repeated) {
-        if (saysType(repeated)) {
+        if (definesType(repeated)) {
             return repeated;
         }
         var refined = inherited;

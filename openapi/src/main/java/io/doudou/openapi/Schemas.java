@@ -34,10 +34,10 @@ final class Schemas {
     private static final Method.Annotation OTHER_MEMBERS = new Method.Annotation("OtherMembers");
 
     private final ValueExamples examples = new ValueExamples();
-    private final Scope outside;
+    private final Scope packageScope;
     private final Omissions omissions;
     private final Side side;
-    private final SentSchemas sent;
+    private final RequestSchemas sent;
     private final Choices choices;
     private final Map<String, String> names = new HashMap<>();
 
@@ -48,7 +48,7 @@ final class Schemas {
 
     private final boolean isExact;
     private final boolean hasBigIntegers;
-    private final boolean hasGaps;
+    private final boolean allowsMissing;
     private final boolean isXmlUsed;
 
     /** Named types that were met deep within others: references may form chains of any length. */
@@ -61,14 +61,14 @@ final class Schemas {
      *
      * @param details the options for the generated types
      */
-    Schemas(Node root, Scope outside, Omissions omissions, Side side, Set<Detail> details) {
+    Schemas(Node root, Scope packageScope, Omissions omissions, Side side, Set<Detail> details) {
         this.side = side;
         this.isExact = details.contains(Detail.VALUES);
         this.hasBigIntegers = details.contains(Detail.BIG_INTEGERS);
-        this.hasGaps = details.contains(Detail.GAPS);
-        this.outside = outside;
+        this.allowsMissing = details.contains(Detail.GAPS);
+        this.packageScope = packageScope;
         this.omissions = omissions;
-        this.sent = new SentSchemas(root);
+        this.sent = new RequestSchemas(root);
         this.isXmlUsed = side == Side.SERVER && Media.isXmlUsed(root);
         // Swagger 2 keeps its schemas in definitions.
         var definitions = root.at("definitions");
@@ -82,19 +82,19 @@ final class Schemas {
         this.choices = new Choices(root, named, omissions);
         // Reserve the document's names first, so that an unnamed type never takes one.
         named.stream()
-                .flatMap(each -> each.reached().stream())
+                .flatMap(each -> each.resolved().stream())
                 .filter(each -> isDeclared(Schema.of(each)))
-                .forEach(each -> name(each, outside));
+                .forEach(each -> name(each, packageScope));
     }
 
-    private String name(Node schema, Scope user) {
+    private String name(Node schema, Scope scope) {
         var target = schema.target();
         return names.computeIfAbsent(
                 target.identity(),
                 _ -> {
                     var last = simple(target.name());
                     var name = Names.type(uses.getOrDefault(last, 0) == 1 ? last : target.name());
-                    return user.topLevelName(name, name);
+                    return scope.topLevelName(name, name);
                 });
     }
 
@@ -122,10 +122,10 @@ final class Schemas {
         try {
             var schema = Schema.of(node);
             boolean isReference = node.at("$ref").exists();
-            var same = isReference ? Optional.<Node>empty() : schema.same();
+            var aliasTarget = isReference ? Optional.<Node>empty() : schema.aliasTarget();
             var type =
-                    same.isPresent()
-                            ? type(same.get(), scope, hint)
+                    aliasTarget.isPresent()
+                            ? type(aliasTarget.get(), scope, hint)
                             : isDeclared(schema)
                                     ? declared(schema, isReference, scope, hint)
                                     : plain(schema, scope, hint);
@@ -147,9 +147,9 @@ final class Schemas {
     }
 
     private String named(Schema schema, Scope scope) {
-        var name = scope.use(name(schema.node(), scope));
+        var name = scope.reserve(name(schema.node(), scope));
         if (written.add(schema.node().identity())) {
-            Runnable declaring = () -> outside.add(declaration(name, schema, outside));
+            Runnable declaring = () -> packageScope.add(declaration(name, schema, packageScope));
             if (depth < DEPTH_MAX / 2) {
                 declaring.run();
             } else {
@@ -162,37 +162,37 @@ final class Schemas {
     private String unnamed(Schema schema, Scope scope, String hint) {
         // Records implement their sealed interfaces, so these are top-level types.
         boolean isTopLevel = choices.isChoice(schema);
-        var home = isTopLevel ? outside : scope;
+        var owner = isTopLevel ? packageScope : scope;
         var identity = schema.node().identity();
-        var known = home.known(identity);
+        var known = owner.known(identity);
         if (known != null) {
-            return isTopLevel ? scope.use(known) : known;
+            return isTopLevel ? scope.reserve(known) : known;
         }
         var wanted = Names.type(hint);
         var name =
                 isTopLevel
                         ? scope.topLevelName(wanted, wanted + "Data")
                         : scope.name(wanted, wanted + "Data");
-        home.know(identity, name);
-        home.add(declaration(name, schema, home));
+        owner.remember(identity, name);
+        owner.add(declaration(name, schema, owner));
         return name;
     }
 
-    private Declaration declaration(String name, Schema schema, Scope around) {
+    private Declaration declaration(String name, Schema schema, Scope enclosing) {
         if (!schema.constants().isEmpty()) {
             return new EnumType(name, schema.doc(), constants(schema));
         }
         if (choices.isChoice(schema)) {
-            return choice(name, schema, around);
+            return choice(name, schema, enclosing);
         }
-        var within = around.within();
-        var components = components(schema, within);
+        var nestedScope = enclosing.nested();
+        var components = components(schema, nestedScope);
         return new RecordType(
                 name,
                 schema.doc(),
                 annotations(name, schema),
                 components,
-                within.declarations(),
+                nestedScope.declarations(),
                 List.of());
     }
 
@@ -202,7 +202,7 @@ final class Schemas {
         if (!value.equals(name)) {
             all.add(new Method.Annotation("JsonName", value));
         }
-        var inXml = isXmlUsed ? XmlNames.own(schema.node()) : "";
+        var inXml = isXmlUsed ? XmlNames.declaredName(schema.node()) : "";
         if (!inXml.isEmpty() && !inXml.equals(name)) {
             all.add(new Method.Annotation("XmlName", inXml));
         }
@@ -219,61 +219,63 @@ final class Schemas {
         var taken = Names.scope();
         var constants = new ArrayList<Constant>();
         for (var each : schema.constants()) {
-            var called = each.title().isBlank() ? each.text() : each.title();
-            var name = Names.freeMember(Names.constant(called), taken);
+            var source = each.title().isBlank() ? each.text() : each.title();
+            var name = Names.uniqueMember(Names.constant(source), taken);
             constants.add(new Constant(name, each.text(), each.doc()));
         }
         return constants;
     }
 
-    private Declaration choice(String name, Schema schema, Scope around) {
+    private Declaration choice(String name, Schema schema, Scope enclosing) {
         var records = choices.distinct(schema);
         var types = new ArrayList<String>();
         for (var each : records) {
             var title = each.text("title");
             var hint = title.isBlank() ? name + (types.size() + 1) : title;
             // Not by type(), which would take a child that adds nothing for its parent.
-            types.add(declared(Schema.of(each), each.at("$ref").exists(), around, hint).text());
+            types.add(declared(Schema.of(each), each.at("$ref").exists(), enclosing, hint).text());
         }
         return new ChoiceType(name, schema.doc(), choices.discriminator(schema, records), types);
     }
 
-    private List<Component> components(Schema schema, Scope within) {
+    private List<Component> components(Schema schema, Scope nestedScope) {
         var taken = Names.scope();
         var required = schema.required();
         var discriminator = choices.tagOf(schema).map(Choices.Tag::member);
         var inXml =
                 isXmlUsed ? XmlNames.of(schema.properties()) : Map.<String, Method.Annotation>of();
         var components = new ArrayList<Component>();
-        for (var each : first(schema).entrySet()) {
+        for (var each : fittingProperties(schema).entrySet()) {
             var wireName = each.getKey();
             var property = each.getValue();
             if (discriminator.equals(Optional.of(wireName))) {
                 continue;
             }
-            var type = withoutRepeats(property, partType(property, within, wireName));
-            var limits = new ArrayList<>(constraints(property, type));
-            Optional.ofNullable(inXml.get(wireName)).ifPresent(limits::add);
+            var type = asSetIfUnique(property, partType(property, nestedScope, wireName));
+            var annotations = new ArrayList<>(constraints(property, type));
+            Optional.ofNullable(inXml.get(wireName)).ifPresent(annotations::add);
             if (!sent.contains(schema)) {
-                limits.remove(Constraints.CLAMPED);
+                annotations.remove(Constraints.CLAMPED);
             }
             if (side == Side.SERVER) {
-                limits.addAll(examples.of(property, schema, wireName, type));
+                annotations.addAll(examples.of(property, schema, wireName, type));
             }
-            boolean isRequired = required.contains(wireName) && !isOneWay(property) && !hasGaps;
-            if (!type.nullable() && (!isRequired || takesNull(type))) {
-                limits.add(Component.OMIT_NULL);
+            boolean isRequired =
+                    required.contains(wireName) && !isOneWay(property) && !allowsMissing;
+            if (!type.nullable() && (!isRequired || readsNullAsEmpty(type))) {
+                annotations.add(Component.OMIT_NULL);
             }
-            var name = Names.freeMember(Names.member(wireName), taken);
-            var doc = property.reached().map(Schema::of).map(Schema::doc).orElse("");
+            var name = Names.uniqueMember(Names.member(wireName), taken);
+            var doc = property.resolved().map(Schema::of).map(Schema::doc).orElse("");
             components.add(
-                    new Component(name, wireName, isRequired ? type : type.orNull(), limits, doc));
+                    new Component(
+                            name, wireName, isRequired ? type : type.orNull(), annotations, doc));
         }
         if (isTooLarge(schema)) {
             components.add(others(JavaType.ANYTHING, taken));
         } else {
             schema.otherMembers()
-                    .map(each -> partType(each, within, Names.singular("other")))
+                    .map(each -> partType(each, nestedScope, Names.singular("other")))
                     .map(each -> others(each, taken))
                     .ifPresent(components::add);
         }
@@ -286,7 +288,7 @@ final class Schemas {
     }
 
     /** The properties that become components: as many as fit in a record next to a map. */
-    private Map<String, Node> first(Schema schema) {
+    private Map<String, Node> fittingProperties(Schema schema) {
         var all = schema.properties();
         if (!isTooLarge(schema)) {
             return all;
@@ -309,22 +311,22 @@ final class Schemas {
      * The type of a record component. A broken reference becomes any JSON, because other types may
      * already use the record.
      */
-    private JavaType partType(Node part, Scope within, String name) {
+    private JavaType partType(Node part, Scope nestedScope, String name) {
         try {
-            return type(part, within, name);
-        } catch (DocumentProblem lost) {
-            omissions.add(part, "is any JSON", lost);
+            return type(part, nestedScope, name);
+        } catch (DocumentProblem failure) {
+            omissions.add(part, "is any JSON", failure);
             return JavaType.ANYTHING;
         }
     }
 
     /** In a service, a list of unique items is a set, so that duplicates are rejected. */
-    private JavaType withoutRepeats(Node property, JavaType type) {
+    private JavaType asSetIfUnique(Node property, JavaType type) {
         boolean isSet =
                 side == Side.SERVER
                         && type.isList()
-                        && property.reached()
-                                .map(Schema::limited)
+                        && property.resolved()
+                                .map(Schema::withConstraints)
                                 .filter(each -> each.isTrue("uniqueItems"))
                                 .isPresent();
         return isSet ? type.asSet() : type;
@@ -337,23 +339,23 @@ final class Schemas {
     private boolean isOneWay(Node property) {
         var other = side == Side.SERVER ? "readOnly" : "writeOnly";
         return property.isTrue(other)
-                || property.reached().filter(each -> each.isTrue(other)).isPresent();
+                || property.resolved().filter(each -> each.isTrue(other)).isPresent();
     }
 
     /** Whether a server would read null as an empty value, unless {@code OmitNull} forbids it. */
-    private boolean takesNull(JavaType type) {
+    private boolean readsNullAsEmpty(JavaType type) {
         var text = type.text();
         return side == Side.SERVER && (text.matches("(List|Set|Map)<.*") || text.equals("byte[]"));
     }
 
     private static Component others(JavaType values, Set<String> taken) {
-        var name = Names.freeMember("others", taken);
-        var type = values.in("java.util.Map", "String, ");
+        var name = Names.uniqueMember("others", taken);
+        var type = values.wrappedIn("java.util.Map", "String, ");
         return new Component(name, name, type, List.of(OTHER_MEMBERS), "all other members");
     }
 
     /** Stores the example of a response for its schema. */
-    void exemplify(Node schema, Node media) {
+    void addExample(Node schema, Node media) {
         examples.add(schema, media);
     }
 
@@ -383,11 +385,12 @@ final class Schemas {
             case "array" -> {
                 var items = schema.node().at("items");
                 var element = type(items, scope, Names.singular(hint));
-                yield element.limited(constraints(items, element)).in("java.util.List");
+                yield element.withConstraints(constraints(items, element))
+                        .wrappedIn("java.util.List");
             }
             case "string" -> text(schema.format());
             case "boolean" -> JavaType.of("boolean");
-            case "integer" -> whole(schema);
+            case "integer" -> integer(schema);
             case "number" -> number(schema.format());
             case "object" -> map(schema.node().at("additionalProperties"), scope, hint);
             default -> {
@@ -410,7 +413,7 @@ final class Schemas {
             return JavaType.TEXT;
         }
         if (isPlain && types.equals(Set.of("integer"))) {
-            return whole(schema);
+            return integer(schema);
         }
         if (isPlain && Set.of("integer", "number").containsAll(types)) {
             return number("");
@@ -422,7 +425,7 @@ final class Schemas {
     }
 
     /** An integer has 64 bits unless its bounds need more. */
-    private JavaType whole(Schema schema) {
+    private JavaType integer(Schema schema) {
         if (schema.format().equals("int32")) {
             return JavaType.of("int");
         }
@@ -438,9 +441,11 @@ final class Schemas {
 
     private static boolean isUnbounded(Schema schema) {
         var node = schema.node();
-        boolean hasLeast = node.at("minimum").exists() || node.at("exclusiveMinimum").exists();
-        boolean hasMost = node.at("maximum").exists() || node.at("exclusiveMaximum").exists();
-        return schema.format().isEmpty() && !(hasLeast && hasMost) && !node.at("enum").exists();
+        boolean hasMinimum = node.at("minimum").exists() || node.at("exclusiveMinimum").exists();
+        boolean hasMaximum = node.at("maximum").exists() || node.at("exclusiveMaximum").exists();
+        return schema.format().isEmpty()
+                && !(hasMinimum && hasMaximum)
+                && !node.at("enum").exists();
     }
 
     private JavaType number(String format) {
@@ -467,6 +472,6 @@ final class Schemas {
 
     private JavaType map(Node values, Scope scope, String hint) {
         var value = values.isMap() ? type(values, scope, Names.singular(hint)) : JavaType.ANYTHING;
-        return value.in("java.util.Map", "String, ");
+        return value.wrappedIn("java.util.Map", "String, ");
     }
 }

@@ -16,7 +16,7 @@ final class Scope {
     /**
      * Names of library types that no generated type may have; {@link SourceFile} qualifies others.
      */
-    private static final Set<String> OF_LIBRARIES =
+    private static final Set<String> RESERVED_NAMES =
             Set.of(
                     "BigDecimal",
                     "BigInteger",
@@ -66,14 +66,14 @@ final class Scope {
                     "Upload",
                     "Void");
 
-    private final @Nullable Scope around;
+    private final @Nullable Scope parent;
     private final Set<String> taken;
     private final Map<String, String> known = new HashMap<>();
     private final List<Declaration> declarations = new ArrayList<>();
 
     /** Creates a scope in which these names are reserved. */
-    private Scope(@Nullable Scope around, Set<String> taken) {
-        this.around = around;
+    private Scope(@Nullable Scope parent, Set<String> taken) {
+        this.parent = parent;
         this.taken = taken;
     }
 
@@ -83,43 +83,43 @@ final class Scope {
     }
 
     /** A nested scope, which may not reuse the names of enclosing scopes. */
-    Scope within() {
+    Scope nested() {
         return new Scope(this, new HashSet<>(taken));
     }
 
     /** Reserves a type name: the wanted one unless it is taken. */
-    String name(String wanted, String otherwise) {
-        var name = legal(wanted);
-        return Names.free(isTaken(name) ? legal(otherwise) : name, taken);
+    String name(String preferred, String fallback) {
+        var name = legal(preferred);
+        return Names.unique(isTaken(name) ? legal(fallback) : name, taken);
     }
 
     /**
      * Reserves a name for an interface, and the same with each ending for its generated classes.
      */
-    String serviceName(String wanted, List<String> endings) {
-        var name = name(wanted, "Service");
-        for (int i = 2; endings.stream().map(name::concat).anyMatch(this::isTaken); i++) {
-            name = Names.free(wanted + i, taken);
+    String serviceName(String preferred, List<String> suffixes) {
+        var name = name(preferred, "Service");
+        for (int i = 2; suffixes.stream().map(name::concat).anyMatch(this::isTaken); i++) {
+            name = Names.unique(preferred + i, taken);
         }
-        endings.stream().map(name::concat).forEach(this::use);
+        suffixes.stream().map(name::concat).forEach(this::reserve);
         return name;
     }
 
     /** As {@link #name}, for a top-level type that no nested type of this scope may hide. */
-    String topLevelName(String wanted, String otherwise) {
-        if (around == null) {
-            return name(wanted, otherwise);
+    String topLevelName(String preferred, String fallback) {
+        if (parent == null) {
+            return name(preferred, fallback);
         }
-        var all = within();
-        for (Scope outer = around; outer != null; outer = outer.around) {
+        var all = nested();
+        for (Scope outer = parent; outer != null; outer = outer.parent) {
             all.taken.addAll(outer.taken);
         }
-        return use(all.name(wanted, otherwise));
+        return reserve(all.name(preferred, fallback));
     }
 
     /** Keeps later types here and in the enclosing scopes from hiding this top-level type. */
-    String use(String name) {
-        for (var scope = this; scope != null; scope = scope.around) {
+    String reserve(String name) {
+        for (var scope = this; scope != null; scope = scope.parent) {
             scope.taken.add(name.toLowerCase(Locale.ROOT));
         }
         return name;
@@ -130,7 +130,7 @@ final class Scope {
     }
 
     private static String legal(String name) {
-        return OF_LIBRARIES.contains(name) ? name + "Data" : name;
+        return RESERVED_NAMES.contains(name) ? name + "Data" : name;
     }
 
     /** The type that was declared here for an unnamed schema; null if there is none yet. */
@@ -138,7 +138,7 @@ final class Scope {
         return known.get(schema);
     }
 
-    void know(String schema, String name) {
+    void remember(String schema, String name) {
         known.put(schema, name);
     }
 

@@ -25,13 +25,13 @@ final class Servers {
     private static final Pattern SERVER = Pattern.compile("([a-zA-Z]+://[^/{}]+)?(/[^?#{}]*)?");
 
     /** Common beginnings of host names, which do not tell servers apart. */
-    private static final Set<String> OF_ALL_HOSTS = Set.of("www", "api");
+    private static final Set<String> COMMON_HOST_WORDS = Set.of("www", "api");
 
     private static final String NO_ADDRESS = "is ignored: it is not an address";
 
     private final Node root;
     private final Omissions omissions;
-    private final Place main;
+    private final ServerLocation main;
     private final Map<String, String> names = new LinkedHashMap<>();
 
     /** Server names in use; {@code login} is reserved, as {@code *_LOGIN} holds credentials. */
@@ -43,17 +43,17 @@ final class Servers {
      * @param address without a path; empty if the document names no host
      * @param path without a trailing slash
      */
-    record Place(String address, String path) {}
+    record ServerLocation(String address, String path) {}
 
     Servers(Node root, Omissions omissions) {
         this.root = root;
         this.omissions = omissions;
         var first = first();
-        var place = first.flatMap(this::place);
-        if (first.isPresent() && place.isEmpty()) {
+        var location = first.flatMap(this::location);
+        if (first.isPresent() && location.isEmpty()) {
             omissions.add(first.get(), NO_ADDRESS);
         }
-        this.main = place.orElse(new Place("", ""));
+        this.main = location.orElse(new ServerLocation("", ""));
     }
 
     /** The main server; some documents name it only at each operation. */
@@ -64,7 +64,7 @@ final class Servers {
         }
         var all =
                 root.at("paths")
-                        .reachedMembers()
+                        .resolvedMembers()
                         .flatMap(Servers::ofOperations)
                         .map(Node::items)
                         .toList();
@@ -74,7 +74,7 @@ final class Servers {
     }
 
     private static Stream<Node> ofOperations(Node path) {
-        return path.reachedMembers()
+        return path.resolvedMembers()
                 .filter(each -> each.at("responses").exists())
                 .map(each -> nearest(path, each));
     }
@@ -85,7 +85,7 @@ final class Servers {
         return own.items().isEmpty() ? path.at("servers") : own;
     }
 
-    Place main() {
+    ServerLocation main() {
         return main;
     }
 
@@ -102,16 +102,16 @@ final class Servers {
         if (servers.items().isEmpty()) {
             return Optional.empty();
         }
-        nameSeveral(servers);
-        var place = place(servers.items().getFirst());
-        if (place.isEmpty()) {
+        reportSeveral(servers);
+        var location = location(servers.items().getFirst());
+        if (location.isEmpty()) {
             omissions.add(servers, NO_ADDRESS);
         }
-        return place.filter(each -> !each.equals(main)).flatMap(this::annotation);
+        return location.filter(each -> !each.equals(main)).flatMap(this::annotation);
     }
 
     /** Reports that only the first of several servers is used. */
-    void nameSeveral(Node servers) {
+    void reportSeveral(Node servers) {
         if (servers.items().size() > 1) {
             omissions.add(
                     servers,
@@ -120,13 +120,14 @@ final class Servers {
         }
     }
 
-    private Optional<Annotation> annotation(Place place) {
-        boolean isHere = place.address().isEmpty() || place.address().equals(main.address());
-        var name = isHere ? "" : names.computeIfAbsent(place.address(), this::name);
-        if (place.path().equals(main.path())) {
+    private Optional<Annotation> annotation(ServerLocation location) {
+        boolean isMainServer =
+                location.address().isEmpty() || location.address().equals(main.address());
+        var name = isMainServer ? "" : names.computeIfAbsent(location.address(), this::name);
+        if (location.path().equals(main.path())) {
             return name.isEmpty() ? Optional.empty() : Optional.of(new Annotation("Server", name));
         }
-        var path = "path = " + SourceFile.quoted(place.path().isEmpty() ? "/" : place.path());
+        var path = "path = " + SourceFile.quoted(location.path().isEmpty() ? "/" : location.path());
         var value = name.isEmpty() ? "" : "value = " + SourceFile.quoted(name) + ", ";
         return Optional.of(new Annotation("io.doudou.service.Server", value + path, true));
     }
@@ -137,10 +138,10 @@ final class Servers {
         var own = words(address);
         var name =
                 own.stream()
-                        .filter(each -> !known.contains(each) && !OF_ALL_HOSTS.contains(each))
+                        .filter(each -> !known.contains(each) && !COMMON_HOST_WORDS.contains(each))
                         .findFirst()
                         .orElse(String.join("-", own));
-        return Names.free(name, taken);
+        return Names.unique(name, taken);
     }
 
     private static List<String> words(String address) {
@@ -148,10 +149,10 @@ final class Servers {
         return Arrays.stream(host.split("[^a-z0-9]+")).filter(each -> !each.isEmpty()).toList();
     }
 
-    private Optional<Place> place(Node server) {
+    private Optional<ServerLocation> location(Node server) {
         var found = SERVER.matcher(resolved(withDefaults(server)));
         return found.matches()
-                ? Optional.of(new Place(text(found.group(1)), text(found.group(2))))
+                ? Optional.of(new ServerLocation(text(found.group(1)), text(found.group(2))))
                 : Optional.empty();
     }
 

@@ -25,7 +25,8 @@ final class SourceFile {
     private static final String INDENT = "    ";
 
     /** An annotation within a type. */
-    private static final Pattern LIMIT = Pattern.compile("@((?:jakarta|io\\.doudou)\\.[\\w.]+)");
+    private static final Pattern TYPE_ANNOTATION =
+            Pattern.compile("@((?:jakarta|io\\.doudou)\\.[\\w.]+)");
 
     private static final String ERROR_BODY = "io.doudou.fault.ErrorBody";
     private static final String FAULT = "io.doudou.fault.Fault";
@@ -49,12 +50,12 @@ final class SourceFile {
     }
 
     String text(String packageName) {
-        var head = new StringBuilder();
+        var header = new StringBuilder();
         if (!packageName.isEmpty()) {
-            head.append("package ").append(packageName).append(";\n\n");
+            header.append("package ").append(packageName).append(";\n\n");
         }
-        imports.forEach(each -> head.append("import ").append(each).append(";\n"));
-        return head.append(imports.isEmpty() ? "" : "\n").append(body).toString();
+        imports.forEach(each -> header.append("import ").append(each).append(";\n"));
+        return header.append(imports.isEmpty() ? "" : "\n").append(body).toString();
     }
 
     // --- Interfaces ------------------------------------------------------------------------------
@@ -75,10 +76,10 @@ final class SourceFile {
         service.roles().ifPresent(this::annotation);
         open("public interface " + service.name());
         for (var method : service.methods()) {
-            space();
+            blankLine();
             method(method, service.roles().stream().toList());
         }
-        within(service.scope().declarations());
+        nestedTypes(service.scope().declarations());
         return close();
     }
 
@@ -97,14 +98,14 @@ final class SourceFile {
     }
 
     private String parameter(Method.Parameter parameter) {
-        return before(parameter.annotations())
+        return inlineAnnotations(parameter.annotations())
                 + type(parameter.type().withNullable())
                 + " "
                 + parameter.name();
     }
 
     /** Annotations in front of a type. */
-    private String before(List<Annotation> annotations) {
+    private String inlineAnnotations(List<Annotation> annotations) {
         return annotations.stream().map(each -> text(each) + " ").collect(Collectors.joining());
     }
 
@@ -123,17 +124,17 @@ final class SourceFile {
                 if (!choice.discriminator().equals("type")) {
                     annotation(new Annotation("JsonName", choice.discriminator()));
                 }
-                var head =
+                var header =
                         modifiers
                                 + "sealed interface "
                                 + choice.name()
                                 + implementing(" extends ", choice.name());
                 var permitted = "permits " + String.join(", ", choice.records()) + " {}";
                 int width = COLUMNS_MAX - INDENT.length() * depth;
-                if (head.length() + permitted.length() < width) {
-                    line(head + " " + permitted);
+                if (header.length() + permitted.length() < width) {
+                    line(header + " " + permitted);
                 } else {
-                    line(head);
+                    line(header);
                     JavaDoc.wrapped(permitted, width - 2 * INDENT.length(), INDENT)
                             .forEach(each -> line(INDENT.repeat(2) + each));
                 }
@@ -144,37 +145,37 @@ final class SourceFile {
 
     private void record(RecordType record, String modifiers) {
         var parameters = new LinkedHashMap<String, String>();
-        var said = record.within().stream().map(Declaration::doc).toList();
+        var nestedDocs = record.nestedTypes().stream().map(Declaration::doc).toList();
         record.components().stream()
-                .filter(each -> !said.contains(each.doc()))
+                .filter(each -> !nestedDocs.contains(each.doc()))
                 .forEach(each -> parameters.put(each.name(), each.doc()));
         doc(record.doc(), parameters);
         record.annotations().forEach(this::annotation);
-        boolean hasBody = !record.within().isEmpty() || !record.ofFault().isEmpty();
-        boolean isOfAll =
+        boolean hasBody = !record.nestedTypes().isEmpty() || !record.faultArguments().isEmpty();
+        boolean omitsAllNulls =
                 record.components().stream().anyMatch(Component::omitsNull)
                         && record.components().stream()
                                 .allMatch(each -> each.omitsNull() || !each.type().nullable());
-        if (isOfAll) {
+        if (omitsAllNulls) {
             annotation(Component.OMIT_NULL);
         }
         list(
                 modifiers + "record " + record.name(),
-                record.components().stream().map(each -> component(each, isOfAll)).toList(),
+                record.components().stream().map(each -> component(each, omitsAllNulls)).toList(),
                 interfaces(record) + (hasBody ? " {" : " {}"));
         if (hasBody) {
             depth++;
-            if (!record.ofFault().isEmpty()) {
+            if (!record.faultArguments().isEmpty()) {
                 factory(record);
             }
-            within(record.within());
+            nestedTypes(record.nestedTypes());
             close();
         }
     }
 
     private String interfaces(RecordType record) {
         var choices = implementing(" implements ", record.name());
-        return record.ofFault().isEmpty()
+        return record.faultArguments().isEmpty()
                 ? choices
                 : choices + (choices.isEmpty() ? " implements " : ", ") + imported(ERROR_BODY);
     }
@@ -184,10 +185,10 @@ final class SourceFile {
         line("/** Converts a fault to the error that the document describes. */");
         line("public static " + error.name() + " of(" + imported(FAULT) + " fault, String path) {");
         depth++;
-        list("return new " + error.name(), error.ofFault(), ";");
+        list("return new " + error.name(), error.faultArguments(), ";");
         close();
         Stream.of("java.time.Instant", "java.util.List", "java.util.Map")
-                .filter(each -> error.ofFault().toString().contains(simple(each) + "."))
+                .filter(each -> error.faultArguments().toString().contains(simple(each) + "."))
                 .forEach(imports::add);
     }
 
@@ -197,16 +198,19 @@ final class SourceFile {
         return all.isEmpty() ? "" : word + String.join(", ", all);
     }
 
-    private String component(Component component, boolean isOfRecord) {
+    private String component(Component component, boolean omitsAllNulls) {
         var annotations = new ArrayList<Annotation>();
         if (!component.name().equals(component.wireName())) {
             annotations.add(new Annotation("JsonName", component.wireName()));
         }
         annotations.addAll(component.constraints());
-        if (isOfRecord) {
+        if (omitsAllNulls) {
             annotations.remove(Component.OMIT_NULL);
         }
-        return before(annotations) + type(component.type().withNullable()) + " " + component.name();
+        return inlineAnnotations(annotations)
+                + type(component.type().withNullable())
+                + " "
+                + component.name();
     }
 
     private void constants(EnumType type, String modifiers) {
@@ -223,9 +227,9 @@ final class SourceFile {
         close();
     }
 
-    private void within(List<Declaration> declarations) {
+    private void nestedTypes(List<Declaration> declarations) {
         for (var each : declarations) {
-            space();
+            blankLine();
             declaration(each, "");
         }
     }
@@ -248,7 +252,8 @@ final class SourceFile {
             imports.add(JavaType.REPLY);
             text = text.replace(JavaType.REPLY, "Reply");
         }
-        return LIMIT.matcher(text)
+        return TYPE_ANNOTATION
+                .matcher(text)
                 .replaceAll(
                         found ->
                                 Matcher.quoteReplacement(
@@ -290,7 +295,7 @@ final class SourceFile {
     }
 
     /** An empty line, except after the brace that opens a type. */
-    private void space() {
+    private void blankLine() {
         if (body.charAt(body.length() - 2) != '{') {
             body.append('\n');
         }

@@ -21,7 +21,7 @@ final class Swagger2 {
     private static final String URLENCODED = "application/x-www-form-urlencoded";
 
     /** The members that belong to the parameter itself; OpenAPI 3 has all others in its schema. */
-    private static final Set<String> OF_PARAMETER =
+    private static final Set<String> PARAMETER_KEYS =
             Set.of("name", "in", "required", "description", "collectionFormat", "allowEmptyValue");
 
     private final Documents documents;
@@ -89,7 +89,7 @@ final class Swagger2 {
         var parameters = new ArrayList<Map<String, @Nullable Object>>();
         var body = new ArrayList<Map<String, @Nullable Object>>();
         for (var each : all) {
-            if (isOfBody(each)) {
+            if (isBodyParameter(each)) {
                 body.add(each);
             } else {
                 parameters.add(parameter(each));
@@ -115,31 +115,31 @@ final class Swagger2 {
     /** Resolves a reference unless it is broken; references in schemas stay. */
     private Map<String, @Nullable Object> definition(Map<String, @Nullable Object> part) {
         return part.containsKey("$ref")
-                ? new Node(documents, file, "", part).reached().map(this::moved).orElse(part)
+                ? new Node(documents, file, "", part).resolved().map(this::inlined).orElse(part)
                 : part;
     }
 
-    private Map<String, @Nullable Object> moved(Node found) {
+    private Map<String, @Nullable Object> inlined(Node found) {
         var part = found.value().orElse(null);
-        return map(found.file().equals(file) ? part : withAddresses(found.file(), part));
+        return map(found.file().equals(file) ? part : withAbsoluteRefs(found.file(), part));
     }
 
     /** Returns a copy with absolute references. */
-    private static @Nullable Object withAddresses(URI file, @Nullable Object part) {
+    private static @Nullable Object withAbsoluteRefs(URI file, @Nullable Object part) {
         if (part instanceof List<?> items) {
-            var moved = new ArrayList<@Nullable Object>();
-            items.forEach(each -> moved.add(withAddresses(file, each)));
-            return moved;
+            var copy = new ArrayList<@Nullable Object>();
+            items.forEach(each -> copy.add(withAbsoluteRefs(file, each)));
+            return copy;
         }
         if (!(part instanceof Map<?, ?>)) {
             return part;
         }
-        var moved = new LinkedHashMap<String, @Nullable Object>();
-        map(part).forEach((name, value) -> moved.put(name, withAddresses(file, value)));
-        if (moved.get("$ref") instanceof String reference) {
-            moved.put("$ref", absolute(file, reference));
+        var copy = new LinkedHashMap<String, @Nullable Object>();
+        map(part).forEach((name, value) -> copy.put(name, withAbsoluteRefs(file, value)));
+        if (copy.get("$ref") instanceof String reference) {
+            copy.put("$ref", absolute(file, reference));
         }
-        return moved;
+        return copy;
     }
 
     private static String absolute(URI file, String reference) {
@@ -150,7 +150,7 @@ final class Swagger2 {
         }
     }
 
-    private static boolean isOfBody(Map<String, @Nullable Object> parameter) {
+    private static boolean isBodyParameter(Map<String, @Nullable Object> parameter) {
         return "body".equals(parameter.get("in")) || "formData".equals(parameter.get("in"));
     }
 
@@ -165,7 +165,7 @@ final class Swagger2 {
             return old;
         }
         var parameter = new LinkedHashMap<String, @Nullable Object>(old);
-        parameter.keySet().retainAll(OF_PARAMETER);
+        parameter.keySet().retainAll(PARAMETER_KEYS);
         parameter.put("schema", schema(old));
         parameter.putAll(encoding(old));
         return parameter;
@@ -190,7 +190,7 @@ final class Swagger2 {
 
     private static Map<String, @Nullable Object> schema(Map<String, @Nullable Object> old) {
         var schema = new LinkedHashMap<String, @Nullable Object>(old);
-        schema.keySet().removeAll(OF_PARAMETER);
+        schema.keySet().removeAll(PARAMETER_KEYS);
         return withBinary(schema);
     }
 

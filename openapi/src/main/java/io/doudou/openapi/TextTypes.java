@@ -13,7 +13,7 @@ record TextTypes(Schemas schemas) {
         if (!type.text().equals("Object")) {
             return type;
         }
-        if (isOneOfTexts(schema)) {
+        if (hasOnlyScalars(schema)) {
             return JavaType.TEXT;
         }
         var choices = Schema.of(schema).choices().stream().map(Schema::of).toList();
@@ -22,11 +22,11 @@ record TextTypes(Schemas schemas) {
                         && choices.stream()
                                 .map(each -> each.type().equals("array") ? each.items() : each)
                                 .noneMatch(TextTypes::isStructured);
-        return isTextOrList ? JavaType.TEXT.in("java.util.List") : type;
+        return isTextOrList ? JavaType.TEXT.wrappedIn("java.util.List") : type;
     }
 
     /** Whether all alternatives are scalars. */
-    private static boolean isOneOfTexts(Node node) {
+    private static boolean hasOnlyScalars(Node node) {
         if (!node.exists()) {
             return true;
         }

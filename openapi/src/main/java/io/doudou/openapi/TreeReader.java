@@ -40,7 +40,7 @@ final class TreeReader {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     /** Jackson's remarks about its own settings, which are removed from messages. */
-    private static final Pattern OF_THE_LIBRARY = Pattern.compile("\\[Source: [^;]*; |](?=\\))");
+    private static final Pattern JACKSON_NOISE = Pattern.compile("\\[Source: [^;]*; |](?=\\))");
 
     /**
      * Blank lines with white space, which the YAML library rejects before a multi-line string,
@@ -72,12 +72,12 @@ final class TreeReader {
         var text = reader.text(content);
         var begin = text.stripLeading();
         return begin.startsWith("{") || begin.startsWith("[")
-                ? reader.jsonOrSo(text)
+                ? reader.jsonOrYaml(text)
                 : reader.yaml(text);
     }
 
     /** Parses JSON, or else YAML, which may begin alike but allows comments and trailing commas. */
-    private @Nullable Object jsonOrSo(String text) {
+    private @Nullable Object jsonOrYaml(String text) {
         try {
             return json(text);
         } catch (DocumentProblem noJson) {
@@ -95,8 +95,8 @@ final class TreeReader {
         try {
             var text = charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
             return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        } catch (CharacterCodingException wrong) {
-            throw new DocumentProblem(name + " is not a text in " + charset, wrong);
+        } catch (CharacterCodingException failure) {
+            throw new DocumentProblem(name + " is not a text in " + charset, failure);
         }
     }
 
@@ -104,25 +104,25 @@ final class TreeReader {
         if (content.length < 2) {
             return StandardCharsets.UTF_8;
         }
-        boolean isWide =
+        boolean isUtf16 =
                 (content[0] == (byte) 0xFE && content[1] == (byte) 0xFF)
                         || (content[0] == (byte) 0xFF && content[1] == (byte) 0xFE);
-        return isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        return isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     private @Nullable Object json(String text) {
         try (var parser = JSON.createParser(text)) {
             parser.nextToken();
             return value(parser);
-        } catch (JsonProcessingException wrong) {
-            var place = wrong.getLocation();
+        } catch (JsonProcessingException failure) {
+            var location = failure.getLocation();
             throw new DocumentProblem(
                     name
                             + ":"
-                            + (place == null ? 1 : place.getLineNr())
+                            + (location == null ? 1 : location.getLineNr())
                             + ": this is not JSON: "
-                            + OF_THE_LIBRARY.matcher(wrong.getOriginalMessage()).replaceAll(""),
-                    wrong);
+                            + JACKSON_NOISE.matcher(failure.getOriginalMessage()).replaceAll(""),
+                    failure);
         } catch (IOException impossible) {
             throw new DocumentProblem(name + " cannot be read", impossible);
         }
@@ -174,9 +174,9 @@ final class TreeReader {
         } catch (StackOverflowError deep) {
             // The library recurses, and has no setting for the depth.
             throw new DocumentProblem(name + TOO_DEEP, deep);
-        } catch (YamlEngineException wrong) {
+        } catch (YamlEngineException failure) {
             throw new DocumentProblem(
-                    name + ": this is neither JSON nor YAML: " + wrong.getMessage(), wrong);
+                    name + ": this is neither JSON nor YAML: " + failure.getMessage(), failure);
         }
     }
 

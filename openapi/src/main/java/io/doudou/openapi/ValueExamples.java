@@ -23,7 +23,7 @@ final class ValueExamples {
                     "duration", "PT15M");
 
     /** Examples of whole responses by the identity of their schema. */
-    private final Map<String, Node> ofResponses = new HashMap<>();
+    private final Map<String, Node> responseExamples = new HashMap<>();
 
     /** Stores the example next to a schema; the example of an array is used for its element. */
     void add(Node schema, Node media) {
@@ -32,30 +32,30 @@ final class ValueExamples {
         }
         var named = media.at("examples").members().values().stream().findFirst();
         var value =
-                named.flatMap(Node::reached)
+                named.flatMap(Node::resolved)
                         .map(each -> each.at("value"))
                         .orElse(media.at("example"));
-        var target = schema.reached();
+        var target = schema.resolved();
         var seen = new HashSet<String>(); // A list may contain itself.
         while (target.isPresent()
                 && target.get().at("items").exists()
                 && seen.add(target.get().identity())) {
             value = value.items().stream().findFirst().orElse(value);
-            target = target.get().at("items").reached();
+            target = target.get().at("items").resolved();
         }
         if (target.isPresent() && value.isMap()) {
-            ofResponses.putIfAbsent(target.get().identity(), value);
+            responseExamples.putIfAbsent(target.get().identity(), value);
         }
     }
 
     /** The annotation for a property; none without an example that fits its type. */
     List<Annotation> of(Node property, Schema owner, String name, JavaType type) {
-        var own = property.reached();
+        var own = property.resolved();
         return Stream.of(
                         own.map(each -> each.at("example")),
                         own.flatMap(each -> each.at("examples").items().stream().findFirst()),
                         Optional.of(owner.node().at("example").at(name)),
-                        Optional.ofNullable(ofResponses.get(owner.node().identity()))
+                        Optional.ofNullable(responseExamples.get(owner.node().identity()))
                                 .map(each -> each.at(name)),
                         own.flatMap(each -> each.at("enum").items().stream().findFirst()),
                         own.map(each -> each.at("const")))

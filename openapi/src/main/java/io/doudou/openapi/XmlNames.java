@@ -19,23 +19,23 @@ final class XmlNames {
         var all = new HashMap<String, Annotation>();
         properties.forEach(
                 (name, property) -> {
-                    var node = property.reached().orElse(property);
-                    var other = name(node);
-                    boolean isNamed = !other.isEmpty() && taken.add(other);
-                    annotation(isNamed ? other : "", name, node)
+                    var node = property.resolved().orElse(property);
+                    var xmlName = name(node);
+                    boolean isNamed = !xmlName.isEmpty() && taken.add(xmlName);
+                    annotation(isNamed ? xmlName : "", name, node)
                             .ifPresent(each -> all.put(name, each));
                 });
         return all;
     }
 
-    private static Optional<Annotation> annotation(String other, String name, Node node) {
+    private static Optional<Annotation> annotation(String xmlName, String name, Node node) {
         var members = new ArrayList<String>();
-        if (!other.isEmpty()) {
-            members.add("value = " + SourceFile.quoted(other));
+        if (!xmlName.isEmpty()) {
+            members.add("value = " + SourceFile.quoted(xmlName));
         }
         if (isWrapped(node)) {
-            var each = own(node.at("items").reached().orElse(node));
-            var elements = each.isEmpty() ? (other.isEmpty() ? name : other) : each;
+            var each = declaredName(node.at("items").resolved().orElse(node));
+            var elements = each.isEmpty() ? (xmlName.isEmpty() ? name : xmlName) : each;
             members.add("elements = " + SourceFile.quoted(elements));
         } else if (node.at("xml").isTrue("attribute")) {
             members.add("attribute = true");
@@ -44,8 +44,8 @@ final class XmlNames {
             return Optional.empty();
         }
         return Optional.of(
-                members.size() == 1 && !other.isEmpty()
-                        ? new Annotation("XmlName", other)
+                members.size() == 1 && !xmlName.isEmpty()
+                        ? new Annotation("XmlName", xmlName)
                         : new Annotation(
                                 "io.doudou.service.XmlName", String.join(", ", members), true));
     }
@@ -53,7 +53,7 @@ final class XmlNames {
     /** The XML name; elements of an unwrapped list have the name of their own schema. */
     private static String name(Node node) {
         boolean isBare = node.at("items").exists() && !isWrapped(node);
-        return own(isBare ? node.at("items").reached().orElse(node) : node);
+        return declaredName(isBare ? node.at("items").resolved().orElse(node) : node);
     }
 
     private static boolean isWrapped(Node node) {
@@ -61,7 +61,7 @@ final class XmlNames {
     }
 
     /** The XML name of a schema if it is a valid element name; otherwise empty. */
-    static String own(Node schema) {
+    static String declaredName(Node schema) {
         var name = schema.at("xml").text("name");
         return name.matches("[\\p{L}_][\\p{L}\\p{N}_.-]*") ? name : "";
     }

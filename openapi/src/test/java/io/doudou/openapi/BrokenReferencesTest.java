@@ -48,7 +48,7 @@ class BrokenReferencesTest {
     @TempDir private Path folder;
 
     @Test
-    void whatRefersToNothingIsLeftOutAndNamed() throws IOException {
+    void brokenReferencesAreOmittedAndReported() throws IOException {
         try (var elsewhere = new ForeignServer(Map.of())) {
             var file = folder.resolve("pets.yaml");
             Files.writeString(file, DOCUMENT.replace("ELSEWHERE", elsewhere.address()));
@@ -78,7 +78,7 @@ class BrokenReferencesTest {
     }
 
     @Test
-    void aFileThatCannotBeHadIsAskedForOnce() throws IOException {
+    void anUnreadableFileIsRequestedOnce() throws IOException {
         var document =
                 DOCUMENT.replace("ELSEWHERE/", "parts/").replace("#/gone", "parts/item.yaml");
         try (var server =

@@ -39,20 +39,20 @@ final class CalledDocument implements AutoCloseable {
     /**
      * The same with more settings, and with details that callers want.
      *
-     * @param more without the address of the server
+     * @param extraSettings without the address of the server
      */
     CalledDocument(
             URI document,
             Path folder,
             Map<String, String> responses,
-            Map<String, String> more,
+            Map<String, String> extraSettings,
             Set<Detail> details)
             throws IOException {
         packageName = Path.of(document).getFileName().toString().replaceFirst("\\..*", "");
         sources = DocumentSources.toCall(document, packageName, details);
         classes = Compiled.of(sources.files(), folder);
         server = new ForeignServer(responses);
-        var settings = new HashMap<>(more);
+        var settings = new HashMap<>(extraSettings);
         settings.put(packageName.toUpperCase(Locale.ROOT), server.address());
         caller = Application.with(Settings.load(new String[0], settings, folder));
     }
@@ -95,7 +95,7 @@ final class CalledDocument implements AutoCloseable {
     }
 
     /** A record of the document. */
-    Object made(String type, Object... components) throws Exception {
+    Object newRecord(String type, Object... components) throws Exception {
         return type(type).getConstructors()[0].newInstance(components);
     }
 

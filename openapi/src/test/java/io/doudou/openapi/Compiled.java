@@ -25,14 +25,14 @@ final class Compiled {
             Files.writeString(folder.resolve(each.getKey()), each.getValue());
         }
         var compiler = ToolProvider.getSystemJavaCompiler();
-        var said = new DiagnosticCollector<JavaFileObject>();
-        try (var files = compiler.getStandardFileManager(said, null, null)) {
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        try (var files = compiler.getStandardFileManager(diagnostics, null, null)) {
             var units = sources.keySet().stream().map(folder::resolve).toList();
             var task =
                     compiler.getTask(
                             Writer.nullWriter(),
                             files,
-                            said,
+                            diagnostics,
                             List.of(
                                     "-Xlint:all,-processing",
                                     "-d",
@@ -44,8 +44,8 @@ final class Compiled {
             task.setProcessors(List.of(new DoudouProcessor()));
             task.call();
         }
-        if (!said.getDiagnostics().isEmpty()) {
-            throw new IllegalArgumentException(said.getDiagnostics().toString());
+        if (!diagnostics.getDiagnostics().isEmpty()) {
+            throw new IllegalArgumentException(diagnostics.getDiagnostics().toString());
         }
         return new URLClassLoader(
                 new URL[] {folder.toUri().toURL()}, Compiled.class.getClassLoader());

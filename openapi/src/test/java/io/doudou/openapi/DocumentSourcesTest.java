@@ -164,7 +164,7 @@ class DocumentSourcesTest {
     }
 
     @Test
-    void namesOfADocumentDoNotSteerTheTerminal(@TempDir Path folder) throws IOException {
+    void controlCharactersInNamesAreReplaced(@TempDir Path folder) throws IOException {
         var document = folder.resolve("steering.json");
         Files.writeString(document, "{\"paths\":{\"/a\\u001b[2J\":{\"head\":{}}}}");
         assertThat(DocumentSources.toCall(document.toUri(), "a").omissions())
@@ -173,7 +173,7 @@ class DocumentSourcesTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsNamedWithItsPlace() {
+    void omissionsAreReportedWithTheirLocation() {
         assertThat(sources.omissions())
                 .containsExactly(
                         "shop.yaml: paths./orders.head is left out: the verb is not supported");

@@ -28,7 +28,7 @@ import java.util.logging.Logger;
 /** Clients log in as the document says it, with secrets that only settings and requests have. */
 class DocumentedLoginsTest {
 
-    private static final String REFUSAL = "401 text/plain\nunknown";
+    private static final String UNAUTHORIZED = "401 text/plain\nunknown";
 
     @TempDir private Path folder;
 
@@ -62,7 +62,7 @@ class DocumentedLoginsTest {
             shop.call("PetsService", "pets");
             assertThat(shop.request().replace("\n", ", ")).isEqualTo(request);
 
-            responses.put("GET /pets", REFUSAL);
+            responses.put("GET /pets", UNAUTHORIZED);
             assertThat(failure(shop)).contains("401").doesNotContain("s3cret");
             shop.stopServer();
             assertThat(failure(shop)).contains("shop").doesNotContain("s3cret");
@@ -74,7 +74,7 @@ class DocumentedLoginsTest {
         var tokens = new ConcurrentHashMap<String, String>();
         tokens.put("POST /token", "{\"access_token\":\"s3cret1\",\"expires_in\":0}");
         try (var issuer = new ForeignServer(tokens);
-                var shop = called(ofProgram(issuer))) {
+                var shop = called(clientCredentials(issuer))) {
             shop.call("PetsService", "pets");
             assertThat(issuer.request())
                     .contains("Authorization: Basic ", "grant_type=client_credentials");
@@ -85,7 +85,7 @@ class DocumentedLoginsTest {
             assertThat(shop.request()).endsWith("Bearer s3cret2");
 
             tokens.put("POST /token", "{\"access_token\":\"s3cret3\",\"expires_in\":600}");
-            responses.put("GET /pets", REFUSAL);
+            responses.put("GET /pets", UNAUTHORIZED);
             assertThat(failure(shop)).contains("401").doesNotContain("s3cret");
             assertThat(shop.request()).endsWith("Bearer s3cret2");
             responses.clear();
@@ -95,14 +95,14 @@ class DocumentedLoginsTest {
     }
 
     @Test
-    void aRefusedSecretOfTheProgramIsNotShown() throws Exception {
-        try (var issuer = new ForeignServer(Map.of("POST /token", REFUSAL));
-                var shop = called(ofProgram(issuer))) {
+    void aRejectedClientSecretIsNotShown() throws Exception {
+        try (var issuer = new ForeignServer(Map.of("POST /token", UNAUTHORIZED));
+                var shop = called(clientCredentials(issuer))) {
             assertThat(failure(shop)).contains("no token").doesNotContain("s3cret");
         }
     }
 
-    private static String ofProgram(ForeignServer issuer) {
+    private static String clientCredentials(ForeignServer issuer) {
         return "type: oauth2, flows: {clientCredentials: {tokenUrl: \"%s/token\"}}"
                 .formatted(issuer.address());
     }

@@ -45,7 +45,7 @@ class KeptDetailsTest {
     @TempDir private Path folder;
 
     @Test
-    void anythingMayBeMissingWhereCallersSaySo() throws Exception {
+    void requiredMembersMayBeMissingWithGaps() throws Exception {
         var file = folder.resolve("cars.yaml");
         Files.writeString(
                 file,

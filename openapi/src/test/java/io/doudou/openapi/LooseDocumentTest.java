@@ -134,7 +134,7 @@ class LooseDocumentTest {
     }
 
     @Test
-    void aVariableThatIsNoPathParameterIsOneAllTheSame() throws Exception {
+    void anUndeclaredPathVariableBecomesAParameter() throws Exception {
         document.call("FilesService", "find", "a/b");
         assertThat(document.request()).isEqualTo("GET /files/a%2Fb");
         document.call("FilesService", "share", 7L);
@@ -142,7 +142,7 @@ class LooseDocumentTest {
     }
 
     @Test
-    void whatTellsOperationsWithTheSamePathApartIsNotSent() throws Exception {
+    void aPathFragmentIsNotSentButAFixedQueryIs() throws Exception {
         document.call("FilesService", "hide", "7");
         assertThat(document.request()).isEqualTo("PUT /files/7");
         document.call("FilesService", "scan", "7", "true");
@@ -192,7 +192,7 @@ class LooseDocumentTest {
     }
 
     @Test
-    void namesAndBodiesThatJavaWouldTakeOtherwiseCompile(@TempDir Path folder) throws Exception {
+    void clashingNamesAndUnusualBodiesCompile(@TempDir Path folder) throws Exception {
         var file = folder.resolve("boxes.yaml");
         Files.writeString(
                 file,
@@ -231,7 +231,7 @@ class LooseDocumentTest {
     }
 
     @Test
-    void whiteSpaceInEmptyLinesIsNothing(@TempDir Path folder) throws Exception {
+    void whiteSpaceInBlankLinesIsIgnored(@TempDir Path folder) throws Exception {
         var file = folder.resolve("pets.yaml");
         Files.writeString(
                 file,

@@ -139,7 +139,7 @@ class RequestStylesTest {
     }
 
     private Object made(String type, Object... components) throws Exception {
-        return document.made(type, components);
+        return document.newRecord(type, components);
     }
 
     private Object call(String method, Object... arguments) throws Exception {

@@ -85,7 +85,7 @@ class ServersTest {
     }
 
     @Test
-    void furtherAddressesAndThoseThatAreNoneAreNamed() throws IOException {
+    void extraAndInvalidAddressesAreReported() throws IOException {
         var sources =
                 sources(
                         """

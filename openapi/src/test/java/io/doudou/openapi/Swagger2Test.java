@@ -84,7 +84,8 @@ class Swagger2Test {
 
     @Test
     void aBodyIsSentAsItsOperationConsumesIt() throws Exception {
-        var good = document.made("Good", 7L, document.made("Box", 2L, null), null, Map.of());
+        var good =
+                document.newRecord("Good", 7L, document.newRecord("Box", 2L, null), null, Map.of());
         var fault = catchThrowableOfType(Fault.class, () -> call("add", good));
         assertThat(fault.status()).isEqualTo(422);
         assertThat(document.request())
@@ -117,7 +118,7 @@ class Swagger2Test {
         try (var events = (Source<?>) call("events")) {
             assertThat(events.next()).hasToString("Filter[name=a, sizes=null]");
         }
-        var sent = Source.of(List.of(document.made("Filter", "c", null)));
+        var sent = Source.of(List.of(document.newRecord("Filter", "c", null)));
         try (var events = (Source<?>) call("sendEvents", sent)) {
             assertThat(events.next()).hasToString("Filter[name=b, sizes=null]");
         }

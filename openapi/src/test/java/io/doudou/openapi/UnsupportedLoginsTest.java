@@ -40,7 +40,8 @@ class UnsupportedLoginsTest {
                     login: {$ref: gone.yaml}                 | components.securitySchemes.login | cannot read
                     other: {type: http, scheme: basic}       | paths./pets.get.security.0.login | no security scheme
                     """)
-    void itIsNamedWithItsPlace(String scheme, String place, String reason) throws IOException {
+    void anUnsupportedLoginIsReportedWithItsLocation(String scheme, String place, String reason)
+            throws IOException {
         var document = write(DOCUMENT.formatted(scheme));
         var called = DocumentSources.toCall(document, "shop");
         var served = DocumentSources.toServe(document, "shop");

@@ -230,7 +230,7 @@ class UnusualDocumentTest {
     }
 
     @Test
-    void aSchemaThatOnlySaysMoreAboutAnotherIsThatOne() throws IOException {
+    void anAllOfWithOneReferenceIsTheReferencedType() throws IOException {
         var sources =
                 sources(
                         """
@@ -253,7 +253,7 @@ class UnusualDocumentTest {
     }
 
     @Test
-    void qualifiedNamesAreShortWhereThatTellsThemApart() throws IOException {
+    void qualifiedNamesAreShortenedIfUnambiguous() throws IOException {
         var file = folder.resolve("pods.yaml");
         Files.writeString(
                 file,
@@ -278,7 +278,7 @@ class UnusualDocumentTest {
     }
 
     @Test
-    void listsOfObjectsInBracketsHaveBracketsAndFormsWithoutFieldsAreNone() throws IOException {
+    void deepObjectListsAreAnnotatedAndEmptyFormsIgnored() throws IOException {
         var sources =
                 sources(
                         """
@@ -311,7 +311,7 @@ class UnusualDocumentTest {
     }
 
     @Test
-    void whatOnlyOneSideSendsMayBeMissingAtTheOther() throws IOException {
+    void readOnlyAndWriteOnlyPropertiesMayBeMissing() throws IOException {
         var file = folder.resolve("users.yaml");
         Files.writeString(
                 file,

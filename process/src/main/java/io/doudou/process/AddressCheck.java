@@ -16,12 +16,12 @@ import java.util.function.BooleanSupplier;
 public final class AddressCheck {
 
     private static final Logger LOG = System.getLogger(AddressCheck.class.getName());
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** If this setting begins with a dot, it names a pod, which resolves only once it is ready. */
     private static final String MEMBER_HOST = "GDD_MEM_HOST";
 
-    private static final Duration UNTIL_PODS_ARE_KNOWN = Duration.ofMinutes(1);
+    private static final Duration POD_DNS_DELAY = Duration.ofMinutes(1);
 
     private AddressCheck() {}
 
@@ -37,23 +37,23 @@ public final class AddressCheck {
                 .name("doudou-address")
                 .start(
                         () -> {
-                            if (!isPod || isAfter(ticker, UNTIL_PODS_ARE_KNOWN)) {
+                            if (!isPod || trySleep(ticker, POD_DNS_DELAY)) {
                                 check(address, isServing);
                             }
                         });
     }
 
-    private static boolean isAfter(Ticker ticker, Duration pause) {
+    private static boolean trySleep(Ticker ticker, Duration pause) {
         try {
             ticker.sleep(pause);
             return true;
-        } catch (InterruptedException nobodyWaits) {
+        } catch (InterruptedException interrupted) {
             return false;
         }
     }
 
     private static void check(String address, BooleanSupplier isServing) {
-        var reach = Reach.of(address, PATIENCE);
+        var reach = Reach.of(address, CONNECT_TIMEOUT);
         if (reach != Reach.REACHED && isServing.getAsBoolean()) {
             LOG.log(
                     Level.WARNING,

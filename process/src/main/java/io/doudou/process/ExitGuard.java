@@ -36,7 +36,7 @@ public final class ExitGuard {
 
     private static final long REPORT_SECONDS_MAX = 1;
     private static final long REPORT_NANOS_MAX = Duration.ofSeconds(REPORT_SECONDS_MAX).toNanos();
-    private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A heap that cannot fit this after a garbage collection cannot serve requests either. */
     private static final int PROBE_BYTES = 64 << 10;
@@ -97,11 +97,11 @@ public final class ExitGuard {
     /**
      * Starts the shutdown timeout. A second call does nothing.
      *
-     * @param hanging the exit status on timeout
+     * @param timeoutStatus the exit status on timeout
      */
-    synchronized void stopBegins(int hanging) {
+    synchronized void stopBegins(int timeoutStatus) {
         if (!isEnding) {
-            endAfter(limit.toNanos(), hanging);
+            endAfter(limit.toNanos(), timeoutStatus);
         }
     }
 
@@ -110,8 +110,8 @@ public final class ExitGuard {
         beforeHooks = Thread.getAllStackTraces().keySet();
     }
 
-    private void endAfter(long nanos, int with) {
-        status = with;
+    private void endAfter(long nanos, int exitStatus) {
+        status = exitStatus;
         endNanos = ticker.nanos() + nanos;
         isEnding = true;
         LockSupport.unpark(watcher);
@@ -124,12 +124,12 @@ public final class ExitGuard {
             if (failed == PROBES_FAILED_MAX) {
                 endWithoutMemory();
             }
-            LockSupport.parkNanos(this, Math.min(LOOK_NANOS, leftNanos() - REPORT_NANOS_MAX));
+            LockSupport.parkNanos(this, Math.min(POLL_NANOS, leftNanos() - REPORT_NANOS_MAX));
         }
         try {
             report.accept(
                     "the program has not stopped after %d s and is ended; %s"
-                            .formatted(limit.toSeconds() - REPORT_SECONDS_MAX, hanging()));
+                            .formatted(limit.toSeconds() - REPORT_SECONDS_MAX, describeHang()));
             flush.run();
         } finally {
             Runtime.getRuntime().halt(status);
@@ -152,7 +152,7 @@ public final class ExitGuard {
         try {
             errors.write(NO_MEMORY);
             flush.run();
-        } catch (IOException | OutOfMemoryError unsaid) {
+        } catch (IOException | OutOfMemoryError ignored) {
             // The exit status still reports it.
         } finally {
             Runtime.getRuntime().halt(STATUS_NO_MEMORY);
@@ -171,20 +171,20 @@ public final class ExitGuard {
     }
 
     /** Describes where the stopping thread hangs or, once it has ended, the shutdown hooks. */
-    private String hanging() {
+    private String describeHang() {
         if (stopping.isAlive()) {
-            return hanging(stopping, stopping.getStackTrace());
+            return describeHang(stopping, stopping.getStackTrace());
         }
         var threads = new StringJoiner("; ");
         for (var thread : Thread.getAllStackTraces().entrySet()) {
             if (!beforeHooks.contains(thread.getKey())) {
-                threads.add(hanging(thread.getKey(), thread.getValue()));
+                threads.add(describeHang(thread.getKey(), thread.getValue()));
             }
         }
         return threads.toString();
     }
 
-    private static String hanging(Thread thread, StackTraceElement[] frames) {
+    private static String describeHang(Thread thread, StackTraceElement[] frames) {
         return Arrays.stream(frames)
                 .limit(FRAMES_MAX)
                 .map(StackTraceElement::toString)

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record HelpText(List<Option<?>> own, List<Option<?>> others) {
 
-    private static final String HEAD =
+    private static final String INTRODUCTION =
             """
             Each setting is a flag, or a variable of the environment or of .env: --port 8080 or GDD_PORT=8080.
             --NAME http://host:port says where the service NAME is, whatever the registry knows.
@@ -22,7 +22,7 @@ public record HelpText(List<Option<?>> own, List<Option<?>> others) {
 
     @Override
     public String toString() {
-        var text = new StringBuilder(HEAD);
+        var text = new StringBuilder(INTRODUCTION);
         append(text, "Of this program", own);
         append(text, "Of every program", others);
         return text.toString();

@@ -37,10 +37,10 @@ final class JobRuns {
                     0);
 
     /** How often the clock is re-read, because it may be adjusted and the machine may sleep. */
-    private static final Duration LOOK = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final Job job;
-    private final Optional<JobTurn> turn;
+    private final Optional<JobElection> election;
     private final Worker worker;
     private final RandomGenerator random;
 
@@ -54,13 +54,13 @@ final class JobRuns {
     /**
      * Prepares the runs of a job.
      *
-     * @param turn decides whether this node runs the job; empty if every node does
+     * @param election decides whether this node runs the job; empty if every node does
      * @param random generates their request ids
      */
-    JobRuns(Job job, Optional<JobTurn> turn, Workers workers, RandomGenerator random) {
+    JobRuns(Job job, Optional<JobElection> election, Workers workers, RandomGenerator random) {
         this.job = job;
         this.random = random;
-        this.turn = turn;
+        this.election = election;
         this.worker = workers.create("job-" + job.name(), this::runOnce);
     }
 
@@ -70,7 +70,7 @@ final class JobRuns {
 
     private void runOnce() throws InterruptedException {
         awaitNext();
-        if (turn.isEmpty() || turn.get().isOurs(job.name())) {
+        if (election.isEmpty() || election.get().isElected(job.name())) {
             if (!begin()) {
                 return;
             }
@@ -88,8 +88,8 @@ final class JobRuns {
                 since = now;
                 next = job.schedule().next(now).orElse(Instant.MAX);
             }
-            var isSoon = now.plus(LOOK).isAfter(next);
-            clock.sleep(isSoon ? Duration.between(now, next) : LOOK);
+            var isSoon = now.plus(POLL_INTERVAL).isAfter(next);
+            clock.sleep(isSoon ? Duration.between(now, next) : POLL_INTERVAL);
         }
     }
 

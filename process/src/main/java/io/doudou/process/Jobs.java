@@ -66,13 +66,13 @@ public final class Jobs {
      * @param announced this node's services; the nodes of the first agree on one that runs a job
      */
     public void begin(Registry registry, List<Service> announced) {
-        var turn = announced.stream().findFirst().map(own -> new JobTurn(registry, own));
-        started = added.stream().map(job -> runs(job, turn)).toList();
+        var election = announced.stream().findFirst().map(own -> new JobElection(registry, own));
+        started = added.stream().map(job -> runs(job, election)).toList();
         started.forEach(JobRuns::start);
     }
 
-    private JobRuns runs(Job job, Optional<JobTurn> turn) {
-        return new JobRuns(job, turn.filter(_ -> job.isOnOneNode()), workers, random);
+    private JobRuns runs(Job job, Optional<JobElection> election) {
+        return new JobRuns(job, election.filter(_ -> job.isOnOneNode()), workers, random);
     }
 
     /** Prevents further runs; those that have begun continue. */

@@ -24,7 +24,7 @@ public final class Signals {
     private final AtomicInteger status = new AtomicInteger();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final AtomicBoolean asked = new AtomicBoolean();
+    private final AtomicBoolean isSignalled = new AtomicBoolean();
 
     private Signals(ExitGuard guard) {
         this.guard = guard;
@@ -58,7 +58,7 @@ public final class Signals {
     private void exitAfter(Thread thread) {
         try {
             thread.join();
-        } catch (InterruptedException atOnce) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         ended.countDown();
@@ -70,13 +70,13 @@ public final class Signals {
         try {
             var signal = Class.forName("sun.misc.Signal");
             var handler = Class.forName("sun.misc.SignalHandler");
-            var mine =
+            var handlerProxy =
                     Proxy.newProxyInstance(
                             Signals.class.getClassLoader(),
                             new Class<?>[] {handler},
-                            (proxy, method, arguments) -> told(method.getName(), arguments));
+                            (proxy, method, arguments) -> dispatch(method.getName(), arguments));
             var value = signal.getConstructor(String.class).newInstance(name);
-            signal.getMethod("handle", signal, handler).invoke(null, value, mine);
+            signal.getMethod("handle", signal, handler).invoke(null, value, handlerProxy);
         } catch (ReflectiveOperationException reserved) {
             // The JVM was started with -Xrs, or the signal does not exist here: then a shutdown
             // hook stops the program.
@@ -89,12 +89,12 @@ public final class Signals {
         stop.countDown();
         try {
             ended.await();
-        } catch (InterruptedException atOnce) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private @Nullable Object told(String method, Object[] arguments)
+    private @Nullable Object dispatch(String method, Object[] arguments)
             throws ReflectiveOperationException {
         return switch (method) {
             case "handle" -> {
@@ -109,7 +109,7 @@ public final class Signals {
 
     private void received(Object signal) throws ReflectiveOperationException {
         var number = (int) signal.getClass().getMethod("getNumber").invoke(signal);
-        if (!asked.compareAndSet(false, true)) {
+        if (!isSignalled.compareAndSet(false, true)) {
             Runtime.getRuntime().halt(STATUS_OF_SIGNAL + number);
         }
         guard.stopBegins(STATUS_OF_SIGNAL + number);

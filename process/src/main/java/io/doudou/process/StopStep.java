@@ -20,7 +20,7 @@ public interface StopStep {
         var log = System.getLogger(StopStep.class.getName());
         try {
             step.run();
-        } catch (InterruptedException inAHurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ServiceException unreachable) {
             log.log(Level.WARNING, failed + ": " + unreachable.getMessage());

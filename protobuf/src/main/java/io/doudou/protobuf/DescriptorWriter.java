@@ -81,8 +81,8 @@ final class DescriptorWriter {
      */
     private void nested(String outer, int messageField, int enumField, ProtoFields to) {
         var within = new TreeMap<String, Optional<MessageShape>>();
-        shapes.messages().forEach((name, each) -> note(outer, name, Optional.of(each), within));
-        shapes.enums().keySet().forEach(name -> note(outer, name, Optional.empty(), within));
+        shapes.messages().forEach((name, each) -> collect(outer, name, Optional.of(each), within));
+        shapes.enums().keySet().forEach(name -> collect(outer, name, Optional.empty(), within));
         within.forEach(
                 (name, each) -> {
                     var written = new ProtoFields().text(1, name.substring(outer.length()));
@@ -98,7 +98,7 @@ final class DescriptorWriter {
     /**
      * Collects a message that is declared directly in the outer scope, or that encloses the type.
      */
-    private static void note(
+    private static void collect(
             String outer,
             String name,
             Optional<MessageShape> shape,
@@ -128,8 +128,8 @@ final class DescriptorWriter {
                         2,
                         new ProtoFields()
                                 .text(1, method.name())
-                                .text(2, whole(shape.request()))
-                                .text(3, whole(shape.response()))
+                                .text(2, qualifiedName(shape.request()))
+                                .text(3, qualifiedName(shape.response()))
                                 .number(5, method.takesStream() ? 1 : 0)
                                 .number(6, method.givesStream() ? 1 : 0));
             }
@@ -166,12 +166,12 @@ final class DescriptorWriter {
                 .forEach(field -> oneof(field, all, oneofs, written));
         for (var field : others) {
             var name = ProtoNames.field(field.name(), field.number(), all);
-            var isAlone = shape.form() != Form.CHOICE && isOptional(field);
-            if (isAlone) {
+            var isProto3Optional = shape.form() != Form.CHOICE && isOptional(field);
+            if (isProto3Optional) {
                 // A proto3 optional field needs a synthetic oneof (protobuf, field presence).
                 oneofs.add("_" + name);
             }
-            written.message(2, field(shape, field, name, oneofs, isAlone));
+            written.message(2, field(shape, field, name, oneofs, isProto3Optional));
             if (field.isMap()) {
                 written.message(3, entry(name, field));
             }
@@ -191,7 +191,7 @@ final class DescriptorWriter {
         }
     }
 
-    private String whole(MessageShape message) {
+    private String qualifiedName(MessageShape message) {
         var name = shapes.name(message);
         return PackageShapes.isWellKnown(message) ? "." + name : scope + name;
     }
@@ -205,7 +205,11 @@ final class DescriptorWriter {
     }
 
     private ProtoFields field(
-            MessageShape in, FieldShape field, String name, List<String> oneofs, boolean isAlone) {
+            MessageShape in,
+            FieldShape field,
+            String name,
+            List<String> oneofs,
+            boolean isProto3Optional) {
         var isMany = field.isRepeated() || field.isMap();
         var written =
                 new ProtoFields()
@@ -218,11 +222,11 @@ final class DescriptorWriter {
                                 field.isMap()
                                         ? scope + shapes.name(in) + "." + ProtoNames.entry(name)
                                         : typeName(field));
-        if (isAlone || in.form() == Form.CHOICE || in.form() == Form.ONEOF) {
+        if (isProto3Optional || in.form() == Form.CHOICE || in.form() == Form.ONEOF) {
             // Zero must be written here: absence means that the field is not in a oneof.
             written.anyNumber(9, oneofs.size() - 1);
         }
-        return written.text(10, field.name()).number(17, isAlone ? 1 : 0);
+        return written.text(10, field.name()).number(17, isProto3Optional ? 1 : 0);
     }
 
     /** The synthetic message type for the entries of a map. */
@@ -236,7 +240,7 @@ final class DescriptorWriter {
 
     private String typeName(FieldShape field) {
         if (field.kind() == FieldKind.MESSAGE) {
-            return whole(field.message());
+            return qualifiedName(field.message());
         }
         return field.kind() == FieldKind.ENUM ? scope + shapes.name(field.enumeration()) : "";
     }

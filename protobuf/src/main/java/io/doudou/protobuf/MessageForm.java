@@ -35,7 +35,7 @@ public final class MessageForm {
                     .orElseThrow();
 
     private static final Optional<MessageForm> AS_JSON = Optional.of(JSON);
-    private static final int FRAME_HEAD_BYTES = 5;
+    private static final int FRAME_HEADER_BYTES = 5;
 
     private final String contentType;
     private final @Nullable Codec codec;
@@ -158,7 +158,7 @@ public final class MessageForm {
 
     /** Adds the gRPC frame header: a compression flag and the length. */
     public static byte[] frame(byte[] message) {
-        return ByteBuffer.allocate(FRAME_HEAD_BYTES + message.length)
+        return ByteBuffer.allocate(FRAME_HEADER_BYTES + message.length)
                 .put((byte) 0)
                 .putInt(message.length)
                 .put(message)
@@ -171,7 +171,7 @@ public final class MessageForm {
             return frame;
         }
         var in = ByteBuffer.wrap(frame);
-        var fits = frame.length >= FRAME_HEAD_BYTES && in.get() == 0;
+        var fits = frame.length >= FRAME_HEADER_BYTES && in.get() == 0;
         if (!fits || in.getInt() != in.remaining()) {
             throw new Malformed("the message is not one gRPC frame without compression");
         }
@@ -186,8 +186,8 @@ public final class MessageForm {
     }
 
     /** The error for a client whose response cannot be encoded. */
-    public static Fault unencodable(IllegalArgumentException unfit) {
-        var rule = "The response cannot be encoded: " + unfit.getMessage();
+    public static Fault unencodable(IllegalArgumentException cause) {
+        var rule = "The response cannot be encoded: " + cause.getMessage();
         return new Fault(500, "answer.unencodable", rule);
     }
 }

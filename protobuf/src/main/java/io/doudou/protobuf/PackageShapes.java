@@ -33,7 +33,7 @@ final class PackageShapes {
     /** Adds the types of a service. */
     void add(String service, ServiceShapes shapes) {
         for (var each : shapes.enums()) {
-            add(service, each.name(), each, enums, other -> isAlike(each, other));
+            add(service, each.name(), each, enums, other -> isEquivalent(each, other));
         }
         for (var each : shapes.messages()) {
             if (isWellKnown(each)) {
@@ -41,25 +41,30 @@ final class PackageShapes {
                 names.put(each, each.name());
             } else {
                 var name = each.name();
-                add(service, name, each, messages, other -> isAlike(each, other, new HashSet<>()));
+                add(
+                        service,
+                        name,
+                        each,
+                        messages,
+                        other -> isEquivalent(each, other, new HashSet<>()));
             }
         }
     }
 
     private <T> void add(
-            String service, String simple, T shape, Map<String, T> all, Predicate<T> isAlike) {
+            String service, String simple, T shape, Map<String, T> all, Predicate<T> isEquivalent) {
         var name = simple;
-        for (int i = 1; isTaken(name, all.get(name), isAlike); i++) {
+        for (int i = 1; isTaken(name, all.get(name), isEquivalent); i++) {
             name = service + simple + (i == 1 ? "" : i);
         }
         all.putIfAbsent(name, shape);
         names.put(shape, name);
     }
 
-    private <T> boolean isTaken(String name, @Nullable T same, Predicate<T> isAlike) {
+    private <T> boolean isTaken(String name, @Nullable T same, Predicate<T> isEquivalent) {
         return same == null
                 ? messages.containsKey(name) || enums.containsKey(name)
-                : !isAlike.test(same);
+                : !isEquivalent.test(same);
     }
 
     Map<String, MessageShape> messages() {
@@ -88,7 +93,7 @@ final class PackageShapes {
         return message.name().startsWith(WELL_KNOWN);
     }
 
-    private static boolean isAlike(EnumShape one, EnumShape other) {
+    private static boolean isEquivalent(EnumShape one, EnumShape other) {
         return one.name().equals(other.name()) && one.constants().equals(other.constants());
     }
 
@@ -97,7 +102,7 @@ final class PackageShapes {
      *
      * @param seen names of messages that are being compared already, or have been
      */
-    private static boolean isAlike(MessageShape one, MessageShape other, Set<String> seen) {
+    private static boolean isEquivalent(MessageShape one, MessageShape other, Set<String> seen) {
         if (!one.name().equals(other.name())) {
             return false;
         }
@@ -109,22 +114,22 @@ final class PackageShapes {
                         && one.discriminator().equals(other.discriminator())
                         && one.fields().size() == other.fields().size();
         for (int i = 0; isSame && i < one.fields().size(); i++) {
-            isSame = isAlike(one.fields().get(i), other.fields().get(i), seen);
+            isSame = isEquivalent(one.fields().get(i), other.fields().get(i), seen);
         }
         return isSame;
     }
 
-    private static boolean isAlike(FieldShape one, FieldShape other, Set<String> seen) {
+    private static boolean isEquivalent(FieldShape one, FieldShape other, Set<String> seen) {
         boolean isSame =
                 one.number() == other.number()
                         && one.name().equals(other.name())
                         && one.kind() == other.kind()
                         && one.cardinality() == other.cardinality();
         if (isSame && one.kind() == FieldKind.ENUM) {
-            return isAlike(one.enumeration(), other.enumeration());
+            return isEquivalent(one.enumeration(), other.enumeration());
         }
         return isSame
                 && (one.kind() != FieldKind.MESSAGE
-                        || isAlike(one.message(), other.message(), seen));
+                        || isEquivalent(one.message(), other.message(), seen));
     }
 }

@@ -2,7 +2,7 @@
  * Protobuf support shared by RPC protocols: message encoding by content type, errors, and service
  * descriptors.
  *
- * <p>Sees no other package of its module. Begin with {@link io.doudou.protobuf.MessageForm}; {@link
+ * <p>Uses no other package of its module. Begin with {@link io.doudou.protobuf.MessageForm}; {@link
  * io.doudou.protobuf.Descriptors} is the compiled form of {@code .proto} files.
  */
 @NullMarked

@@ -33,11 +33,11 @@ final class Checks {
     /** The highest enum number; constants are looked up in a list indexed by number. */
     private static final int ENUM_NUMBER_MAX = 10_000;
 
-    private final FileText text;
+    private final ProtoSourceInfo text;
     private final List<Problem> problems = new ArrayList<>();
 
     private Checks(FileDescriptor file) {
-        this.text = new FileText(file);
+        this.text = new ProtoSourceInfo(file);
     }
 
     /**
@@ -47,21 +47,21 @@ final class Checks {
     static List<String> of(FileDescriptor file) {
         var checks = new Checks(file);
         checks.checkPackage(file);
-        file.getExtensions().forEach(checks::refuseExtension);
+        file.getExtensions().forEach(checks::reportExtension);
         file.getEnumTypes().forEach(checks::check);
         file.getMessageTypes().forEach(checks::check);
         file.getServices().forEach(checks::check);
         return checks.problems.stream()
-                .sorted(Comparator.comparing(Problem::place))
-                .map(problem -> problem.place() + ": " + problem.sentence())
+                .sorted(Comparator.comparing(Problem::position))
+                .map(problem -> problem.position() + ": " + problem.message())
                 .toList();
     }
 
     /** A problem at a position. */
-    private record Problem(Place place, String sentence) {}
+    private record Problem(ProtoPosition position, String message) {}
 
-    private void refuse(GenericDescriptor part, String sentence) {
-        problems.add(new Problem(text.place(part), sentence));
+    private void report(GenericDescriptor element, String message) {
+        problems.add(new Problem(text.position(element), message));
     }
 
     private void checkPackage(FileDescriptor file) {
@@ -71,21 +71,21 @@ final class Checks {
             var advice =
                     ": write 'package' or 'option java_package' with a valid Java package"
                             + " name";
-            problems.add(new Problem(text.place(), wrong + advice));
+            problems.add(new Problem(text.position(), wrong + advice));
         }
     }
 
-    private void refuseExtension(FieldDescriptor extension) {
-        refuse(extension, extension.getName() + " is an extension: write a field in the message");
+    private void reportExtension(FieldDescriptor extension) {
+        report(extension, extension.getName() + " is an extension: write a field in the message");
     }
 
     private void checkType(GenericDescriptor type, @Nullable Descriptor outer) {
         if (!Names.isType(type.getName())) {
-            refuse(type, type.getName() + " cannot be the name of a type in Java");
+            report(type, type.getName() + " cannot be the name of a type in Java");
         }
         for (var each = outer; each != null; each = each.getContainingType()) {
             if (each.getName().equals(type.getName())) {
-                refuse(
+                report(
                         type,
                         type.getName()
                                 + " is nested in a message of the same name:"
@@ -100,17 +100,17 @@ final class Checks {
         for (var constant : type.getValues()) {
             int number = constant.getNumber();
             if (!numbers.add(number)) {
-                refuse(constant, "the number " + number + " has two names: keep one of them");
+                report(constant, "the number " + number + " has two names: keep one of them");
             }
             if (number < 0 || number > ENUM_NUMBER_MAX) {
-                refuse(constant, "an enum has numbers from 0 to " + ENUM_NUMBER_MAX + " here");
+                report(constant, "an enum has numbers from 0 to " + ENUM_NUMBER_MAX + " here");
             }
             if (!SourceVersion.isName(constant.getName())) {
-                refuse(constant, constant.getName() + " cannot be the name of a constant in Java");
+                report(constant, constant.getName() + " cannot be the name of a constant in Java");
             }
         }
         if (type.getValues().get(0).getNumber() != 0) {
-            refuse(type.getValues().get(0), "the first constant must have the number 0");
+            report(type.getValues().get(0), "the first constant must have the number 0");
         }
     }
 
@@ -122,13 +122,13 @@ final class Checks {
         for (int i = 0; i < message.toProto().getExtensionRangeCount(); i++) {
             problems.add(
                     new Problem(
-                            text.place(message, 5, i),
+                            text.position(message, 5, i),
                             "extensions are not supported: write their fields"));
         }
         if (message.getOptions().getMessageSetWireFormat()) {
-            refuse(message, "message_set_wire_format is not supported: write a oneof");
+            report(message, "message_set_wire_format is not supported: write a oneof");
         }
-        message.getExtensions().forEach(this::refuseExtension);
+        message.getExtensions().forEach(this::reportExtension);
         message.getFields().forEach(this::check);
         checkNames(message);
         message.getEnumTypes().forEach(this::check);
@@ -144,26 +144,26 @@ final class Checks {
         }
         for (var oneof : message.getRealOneofs()) {
             checkName(oneof, Names.component(oneof), taken);
-            checkChoice(message, Names.choice(oneof), oneof);
+            checkOneofType(message, Names.oneofType(oneof), oneof);
             var cases = new HashMap<String, String>();
             oneof.getFields().forEach(each -> checkName(each, Names.caseOf(each), cases));
         }
         if (taken.size() > COMPONENTS_MAX) {
-            refuse(message, "a record has no more than " + COMPONENTS_MAX + " components");
+            report(message, "a record has no more than " + COMPONENTS_MAX + " components");
         }
     }
 
-    private void checkName(GenericDescriptor part, String name, Map<String, String> taken) {
-        var other = taken.putIfAbsent(name, part.getName());
+    private void checkName(GenericDescriptor element, String name, Map<String, String> taken) {
+        var other = taken.putIfAbsent(name, element.getName());
         if (other != null) {
-            refuse(
-                    part,
+            report(
+                    element,
                     "%s and %s would both be %s in Java: rename one"
-                            .formatted(other, part.getName(), name));
+                            .formatted(other, element.getName(), name));
         }
     }
 
-    private void checkChoice(Descriptor message, String name, GenericDescriptor oneof) {
+    private void checkOneofType(Descriptor message, String name, GenericDescriptor oneof) {
         var nested = new HashSet<String>();
         message.getNestedTypes().forEach(each -> nested.add(each.getName()));
         message.getEnumTypes().forEach(each -> nested.add(each.getName()));
@@ -171,7 +171,7 @@ final class Checks {
             nested.add(each.getName());
         }
         if (nested.contains(name)) {
-            refuse(
+            report(
                     oneof,
                     "the oneof would be the type "
                             + name
@@ -182,21 +182,21 @@ final class Checks {
 
     private void check(FieldDescriptor field) {
         if (field.isRequired()) {
-            refuse(field, "required is not supported: write optional");
+            report(field, "required is not supported: write optional");
         }
         if (field.hasDefaultValue()) {
-            refuse(field, "a default is not supported: an absent value is zero");
+            report(field, "a default is not supported: an absent value is zero");
         }
         if (field.getType() == FieldDescriptor.Type.GROUP) {
-            refuse(field, "groups are not supported: write a message and a field of its type");
+            report(field, "groups are not supported: write a message and a field of its type");
         }
         if (field.isPackable() && !field.isPacked()) {
-            refuse(field, "repeated numbers must be packed: write [packed = true]");
+            report(field, "repeated numbers must be packed: write [packed = true]");
         }
         if (field.isMapField()) {
             var key = field.getMessageType().findFieldByNumber(1);
             if (key.getType() != FieldDescriptor.Type.STRING) {
-                refuse(
+                report(
                         field,
                         "map keys must be strings, not "
                                 + key.getType().name().toLowerCase(Locale.ROOT)
@@ -213,14 +213,16 @@ final class Checks {
         }
         var message = values.getMessageType();
         if (Types.isWellKnown(message) && Types.ofWellKnown(message).isEmpty()) {
-            refuse(field, message.getFullName() + " is not supported: write " + instead(message));
+            report(
+                    field,
+                    message.getFullName() + " is not supported: write " + alternative(message));
         }
         if (Types.isFieldMask(message) && field.isRepeated()) {
-            refuse(field, "several masks are not supported: write a message around each");
+            report(field, "several masks are not supported: write a message around each");
         }
     }
 
-    private static String instead(Descriptor wellKnown) {
+    private static String alternative(Descriptor wellKnown) {
         return switch (wellKnown.getName()) {
             case "Any" -> "a oneof of the messages that it may be";
             case "Struct", "Value", "ListValue" -> "the message that it is, or a string of JSON";
@@ -237,24 +239,24 @@ final class Checks {
 
     private void check(MethodDescriptor method, Set<String> taken) {
         if (!Names.isMethod(method)) {
-            refuse(
+            report(
                     method,
                     "%s must begin with a capital, and %s be a name that a method may have in Java"
                             .formatted(method.getName(), Names.method(method)));
         }
         if (!taken.add(Names.method(method))) {
-            refuse(method, "there is another " + Names.method(method) + ": rename one");
+            report(method, "there is another " + Names.method(method) + ": rename one");
         }
         checkMessage(method, method.getInputType(), method.isClientStreaming(), "takes");
         checkMessage(method, method.getOutputType(), method.isServerStreaming(), "gives");
-        HttpRoute.of(method).problems().forEach(each -> refuse(method, each));
+        HttpRoute.of(method).problems().forEach(each -> report(method, each));
     }
 
     private void checkMessage(
             MethodDescriptor method, Descriptor message, boolean isStream, String verb) {
         boolean isNothing = Types.isEmpty(message) && !isStream;
         if (Types.isWellKnown(message) && !isNothing) {
-            refuse(
+            report(
                     method,
                     "%s %s%s: write a message of your own around it"
                             .formatted(

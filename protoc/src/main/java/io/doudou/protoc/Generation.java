@@ -35,7 +35,7 @@ final class Generation {
             return response.setError(String.join("\n", problems)).build();
         }
         for (var file : wanted) {
-            response.addAllFile(Files.of(file, known.values()));
+            response.addAllFile(JavaSourceFiles.of(file, known.values()));
         }
         return response.build();
     }

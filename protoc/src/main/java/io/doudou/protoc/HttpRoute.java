@@ -35,7 +35,7 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
 
     private static final int BODY = 7;
     private static final int CUSTOM = 8;
-    private static final int MORE = 11;
+    private static final int ADDITIONAL_BINDINGS = 11;
     private static final int RESPONSE_BODY = 12;
 
     private static final Set<String> WITHOUT_BODY = Set.of("Get", "Delete");
@@ -88,15 +88,18 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
 
     private static HttpRoute fromOption(MethodDescriptor method, UnknownFieldSet rule) {
         var problems = new ArrayList<String>();
-        refuse(rule, MORE, "additional_bindings: a method has one route", problems);
-        refuse(rule, CUSTOM, "custom: take one of get, put, post, delete, patch", problems);
-        refuse(rule, RESPONSE_BODY, "response_body: the response is the whole message", problems);
+        reportIfPresent(
+                rule, ADDITIONAL_BINDINGS, "additional_bindings: a method has one route", problems);
+        reportIfPresent(
+                rule, CUSTOM, "custom: take one of get, put, post, delete, patch", problems);
+        reportIfPresent(
+                rule, RESPONSE_BODY, "response_body: the response is the whole message", problems);
         var verbField =
                 VERBS.entrySet().stream().filter(each -> rule.hasField(each.getKey())).findFirst();
         if (verbField.isEmpty()) {
             return new HttpRoute("", "", List.of(), problems);
         }
-        var word = verbField.get().getValue();
+        var verb = verbField.get().getValue();
         var path = text(rule, verbField.get().getKey());
         if (!path.startsWith("/")) {
             problems.add("google.api.http: the path '" + path + "' must begin with /");
@@ -107,14 +110,14 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
         for (var segment : path.substring(1).split(SLASH)) {
             segments.add(segment(method, segment, variables, problems));
         }
-        checkPlaces(method, word, text(rule, BODY), !variables.isEmpty(), problems);
-        return new HttpRoute(word, "/" + String.join("/", segments), variables, problems);
+        checkBodyAndQuery(method, verb, text(rule, BODY), !variables.isEmpty(), problems);
+        return new HttpRoute(verb, "/" + String.join("/", segments), variables, problems);
     }
 
-    private static void refuse(
-            UnknownFieldSet rule, int field, String sentence, List<String> problems) {
+    private static void reportIfPresent(
+            UnknownFieldSet rule, int field, String message, List<String> problems) {
         if (rule.hasField(field)) {
-            problems.add("google.api.http is not supported with " + sentence);
+            problems.add("google.api.http is not supported with " + message);
         }
     }
 
@@ -151,7 +154,7 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
         return "{" + Names.component(field) + "}";
     }
 
-    private static void checkPlaces(
+    private static void checkBodyAndQuery(
             MethodDescriptor method,
             String verb,
             String body,

@@ -20,7 +20,7 @@ final class Imports {
     /** Simple names that are taken: by types of the package, and by nested types of the file. */
     private final Set<String> inPackage = new HashSet<>();
 
-    private final Set<String> within = new HashSet<>();
+    private final Set<String> nestedNames = new HashSet<>();
     private final Set<String> used = new TreeSet<>();
 
     Imports(FileDescriptor file, Collection<FileDescriptor> all) {
@@ -32,20 +32,20 @@ final class Imports {
                 each.getServices().forEach(type -> inPackage.add(type.getName()));
             }
         }
-        file.getMessageTypes().forEach(this::addWithin);
+        file.getMessageTypes().forEach(this::addNested);
     }
 
-    private void addWithin(Descriptor message) {
+    private void addNested(Descriptor message) {
         for (var oneof : message.getRealOneofs()) {
-            within.add(Names.choice(oneof));
-            oneof.getFields().forEach(field -> within.add(Names.caseOf(field)));
+            nestedNames.add(Names.oneofType(oneof));
+            oneof.getFields().forEach(field -> nestedNames.add(Names.caseOf(field)));
         }
         for (var type : message.getEnumTypes()) {
-            within.add(type.getName());
+            nestedNames.add(type.getName());
         }
         for (var type : message.getNestedTypes()) {
-            within.add(type.getName());
-            addWithin(type);
+            nestedNames.add(type.getName());
+            addNested(type);
         }
     }
 
@@ -60,7 +60,7 @@ final class Imports {
                 used.stream()
                         .anyMatch(
                                 each -> each.endsWith("." + simple) && !each.equals(canonicalName));
-        if (isImported || inPackage.contains(simple) || within.contains(simple)) {
+        if (isImported || inPackage.contains(simple) || nestedNames.contains(simple)) {
             return canonicalName;
         }
         if (!canonicalName.equals("java.lang." + simple)) {
@@ -72,14 +72,14 @@ final class Imports {
     /** The name of a message or enum of a {@code .proto} file. */
     String of(GenericDescriptor type) {
         var from = Names.packageOf(type.getFile());
-        var name = Names.within(type);
+        var name = Names.relativeName(type);
         int dot = name.indexOf('.');
         var outermost = dot < 0 ? name : name.substring(0, dot);
         var rest = dot < 0 ? "" : name.substring(dot);
         if (!from.equals(packageName)) {
             return of(from + "." + outermost) + rest;
         }
-        return within.contains(outermost) ? from + "." + name : name;
+        return nestedNames.contains(outermost) ? from + "." + name : name;
     }
 
     /** Canonical names, sorted. */

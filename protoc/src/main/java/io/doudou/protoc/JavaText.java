@@ -19,7 +19,7 @@ final class JavaText {
     }
 
     /** Writes an empty line, except after the brace that opens a type. */
-    void space() {
+    void blankLine() {
         if (text.length() > 1 && text.charAt(text.length() - 2) != '{') {
             line("");
         }
@@ -53,7 +53,7 @@ final class JavaText {
     }
 
     /** Indents the body of a declaration that {@link #list} wrote. */
-    void deeper() {
+    void indent() {
         depth++;
     }
 

@@ -51,7 +51,7 @@ final class Names {
     }
 
     /** The name of a message or an enum within its package: {@code Order.Line}. */
-    static String within(GenericDescriptor type) {
+    static String relativeName(GenericDescriptor type) {
         var packageName = type.getFile().getPackage();
         return packageName.isEmpty()
                 ? type.getFullName()
@@ -90,7 +90,7 @@ final class Names {
     }
 
     /** The sealed interface of a oneof. */
-    static String choice(OneofDescriptor oneof) {
+    static String oneofType(OneofDescriptor oneof) {
         return capitalised(json(oneof.getName()));
     }
 

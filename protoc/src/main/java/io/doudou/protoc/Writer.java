@@ -15,10 +15,10 @@ final class Writer {
 
     private static final String SERVICE = "io.doudou.service.";
 
-    private final FileText comments;
+    private final ProtoSourceInfo comments;
     private final Imports imports;
 
-    Writer(FileText comments, Imports imports) {
+    Writer(ProtoSourceInfo comments, Imports imports) {
         this.comments = comments;
         this.imports = imports;
     }
@@ -60,14 +60,14 @@ final class Writer {
         if (isBare) {
             return;
         }
-        text.deeper();
+        text.indent();
         message.getRealOneofs().forEach(oneof -> write(oneof, text));
         for (var type : message.getEnumTypes()) {
-            text.space();
+            text.blankLine();
             write(type, text);
         }
         for (var type : nested) {
-            text.space();
+            text.blankLine();
             write(type, text);
         }
         text.close();
@@ -88,12 +88,12 @@ final class Writer {
     }
 
     private void write(OneofDescriptor oneof, JavaText text) {
-        var name = Names.choice(oneof);
-        text.space();
+        var name = Names.oneofType(oneof);
+        text.blankLine();
         text.doc(comments.comment(oneof), List.of());
         text.open("public sealed interface " + name);
         for (var field : oneof.getFields()) {
-            text.space();
+            text.blankLine();
             text.doc(comments.comment(field), List.of());
             text.line(jsonName(field.getJsonName()));
             text.list(
@@ -114,7 +114,7 @@ final class Writer {
         var name = Names.component(oneof);
         var json = Names.json(oneof.getName());
         var renamed = name.equals(json) ? "" : jsonName(json) + " ";
-        var type = generic("java.util.Optional", Names.choice(oneof));
+        var type = generic("java.util.Optional", Names.oneofType(oneof));
         return onWire(0, "oneof") + renamed + type + " " + name;
     }
 
@@ -175,7 +175,7 @@ final class Writer {
         text.line("@%s(\"%s\")".formatted(imports.of(SERVICE + "Service"), Names.service(service)));
         text.open("public interface " + service.getName());
         for (var method : service.getMethods()) {
-            text.space();
+            text.blankLine();
             write(method, text);
         }
         text.close();

@@ -2,9 +2,9 @@
  * A plugin of {@code protoc}: it reads a {@code .proto} file and writes a service interface with
  * its records, enums and sealed interfaces, in the style of hand-written code.
  *
- * <p>{@code Checks} reports what is not supported, {@code Files} writes the rest; {@code Types},
- * {@code Names} and {@code FileText} describe a file for both. Runs inside builds, so under Java
- * 17. Sees Google's descriptors and nothing of this project. Begin with {@link
+ * <p>{@code Checks} reports what is not supported, {@code JavaSourceFiles} writes the rest; {@code
+ * Types}, {@code Names} and {@code ProtoSourceInfo} describe a file for both. Runs inside builds,
+ * so under Java 17. Uses Google's descriptors and nothing of this project. Begin with {@link
  * io.doudou.protoc.ProtocPlugin}.
  */
 @NullMarked

@@ -25,12 +25,12 @@ final class Compiled {
     /** Compiles the plugin's output for {@code .proto} files, in a class loader of its own. */
     static ClassLoader of(Protoc protoc, Path protos, Path output, List<String> files)
             throws Exception {
-        var answer = protoc.respond(protos, output, files);
-        if (!answer.getError().isEmpty()) {
-            throw new IllegalArgumentException(answer.getError());
+        var response = protoc.respond(protos, output, files);
+        if (!response.getError().isEmpty()) {
+            throw new IllegalArgumentException(response.getError());
         }
         var sources = output.resolve("sources");
-        for (var file : answer.getFileList()) {
+        for (var file : response.getFileList()) {
             var path = sources.resolve(file.getName());
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getContent());
@@ -41,10 +41,10 @@ final class Compiled {
     /** The classes of a folder of sources, in a loader of their own. */
     static ClassLoader of(Path sources, Path classes) throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
-        var said = new DiagnosticCollector<JavaFileObject>();
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
         try (var files =
                         compiler.getStandardFileManager(
-                                said, Locale.ENGLISH, StandardCharsets.UTF_8);
+                                diagnostics, Locale.ENGLISH, StandardCharsets.UTF_8);
                 Stream<Path> tree = Files.walk(sources)) {
             var units = tree.filter(file -> file.toString().endsWith(".java")).toList();
             var options =
@@ -58,15 +58,15 @@ final class Compiled {
                     compiler.getTask(
                             Writer.nullWriter(),
                             files,
-                            said,
+                            diagnostics,
                             options,
                             null,
                             files.getJavaFileObjectsFromPaths(units));
             task.setProcessors(List.of(new DoudouProcessor()));
             task.call();
         }
-        if (!said.getDiagnostics().isEmpty()) {
-            throw new IllegalArgumentException(said.getDiagnostics().toString());
+        if (!diagnostics.getDiagnostics().isEmpty()) {
+            throw new IllegalArgumentException(diagnostics.getDiagnostics().toString());
         }
         return new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, Compiled.class.getClassLoader());

@@ -39,8 +39,8 @@ class EditionTest {
     private CodeGeneratorResponse respond(Edition edition, int field, FeatureSet features)
             throws Exception {
         Files.writeString(folder.resolve("edition.proto"), FILE);
-        var understood = Protoc.require().understood(folder, folder, List.of("edition.proto"));
-        var file = understood.getFile(0).toBuilder().setSyntax("editions").setEdition(edition);
+        var descriptors = Protoc.require().descriptors(folder, folder, List.of("edition.proto"));
+        var file = descriptors.getFile(0).toBuilder().setSyntax("editions").setEdition(edition);
         var message = file.getMessageTypeBuilder(0);
         message.getFieldBuilder(field).getOptionsBuilder().setFeatures(features);
         return respond(file.build());
@@ -62,20 +62,20 @@ class EditionTest {
     @ParameterizedTest
     @EnumSource(names = {"EDITION_2023", "EDITION_2024"})
     void theDefaultsOfAnEditionAreSupported(Edition edition) throws Exception {
-        var answer = respond(edition, 0, features().build());
-        assertThat(answer.getError()).isEmpty();
-        assertThat(answer.getMaximumEdition()).isGreaterThanOrEqualTo(edition.getNumber());
-        assertThat(answer.getFile(0).getContent())
+        var response = respond(edition, 0, features().build());
+        assertThat(response.getError()).isEmpty();
+        assertThat(response.getMaximumEdition()).isGreaterThanOrEqualTo(edition.getNumber());
+        assertThat(response.getFile(0).getContent())
                 .contains("@OnWire(1) Optional<Integer> first")
                 .contains("@OnWire(2) List<Integer> second")
                 .contains("@OnWire(3) Optional<Thing> third");
     }
 
     @Test
-    void aFieldWithoutPresenceIsThereAlways() throws Exception {
+    void aFieldWithImplicitPresenceIsNotOptional() throws Exception {
         var implicit = features().setFieldPresence(FeatureSet.FieldPresence.IMPLICIT).build();
-        var answer = respond(Edition.EDITION_2023, 0, implicit);
-        assertThat(answer.getFile(0).getContent()).contains("@OnWire(1) int first");
+        var response = respond(Edition.EDITION_2023, 0, implicit);
+        assertThat(response.getFile(0).getContent()).contains("@OnWire(1) int first");
     }
 
     @Test

@@ -109,7 +109,7 @@ class ProtoFirstOracleTest {
     }
 
     private FileDescriptor descriptor(Protoc protoc, String file) throws Exception {
-        return Generation.link(protoc.understood(GOOD, output, FILES).getFileList()).get(file);
+        return Generation.link(protoc.descriptors(GOOD, output, FILES).getFileList()).get(file);
     }
 
     private ClassLoader compiled(Protoc protoc) throws Exception {

@@ -27,10 +27,10 @@ record Protoc(Path program) {
     }
 
     /** The exit status and output of a run. */
-    record Said(int status, String text) {}
+    record ProtocResult(int status, String text) {}
 
     /** Runs it in a folder, whose files may import those of Google's API beside it. */
-    Said run(Path folder, List<String> arguments) throws IOException, InterruptedException {
+    ProtocResult run(Path folder, List<String> arguments) throws IOException, InterruptedException {
         var library = Path.of("src/test/resources/library").toAbsolutePath();
         var command = new ArrayList<>(List.of(program.toString(), "-I.", "-I" + library));
         command.addAll(arguments);
@@ -40,18 +40,18 @@ record Protoc(Path program) {
                         .redirectErrorStream(true)
                         .start();
         var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Said(process.waitFor(), text);
+        return new ProtocResult(process.waitFor(), text);
     }
 
     /** The descriptors of files and of their imports. */
-    FileDescriptorSet understood(Path folder, Path output, List<String> files) throws Exception {
+    FileDescriptorSet descriptors(Path folder, Path output, List<String> files) throws Exception {
         var set = output.resolve("set.bin");
         var arguments = new ArrayList<>(List.of("--include_imports", "--include_source_info"));
         arguments.add("--descriptor_set_out=" + set.toAbsolutePath());
         arguments.addAll(files);
-        var said = run(folder, arguments);
-        assertThat(said.text()).isEmpty();
-        assertThat(said.status()).isZero();
+        var result = run(folder, arguments);
+        assertThat(result.text()).isEmpty();
+        assertThat(result.status()).isZero();
         return FileDescriptorSet.parseFrom(Files.readAllBytes(set));
     }
 
@@ -60,7 +60,7 @@ record Protoc(Path program) {
         return Generation.respond(
                 CodeGeneratorRequest.newBuilder()
                         .addAllFileToGenerate(files)
-                        .addAllProtoFile(understood(folder, output, files).getFileList())
+                        .addAllProtoFile(descriptors(folder, output, files).getFileList())
                         .build());
     }
 

@@ -57,18 +57,18 @@ final class Reflected {
             server.start();
             var address = server.address().replaceFirst("http", "grpc");
             try (var caller = application(Map.of("GRPC_REFLECTION_V1", address))) {
-                var questions = List.of(names).stream().map(name -> Map.of("file", name)).toList();
+                var requests = List.of(names).stream().map(name -> Map.of("file", name)).toList();
                 var call =
                         Call.of("Info", "POST", "/info")
                                 .procedure(
                                         "ServerReflection.ServerReflectionInfo",
                                         Passing.BODY,
                                         () -> SHAPES)
-                                .items("questions", TEXTS, Source.of(questions));
+                                .items("questions", TEXTS, Source.of(requests));
                 var files = new ArrayList<FileDescriptorProto>();
-                try (var answers = caller.client("grpc.reflection.v1").items(call, TEXTS)) {
-                    for (var answer : answers) {
-                        files.add(descriptor(answer.getOrDefault("files", "")));
+                try (var responses = caller.client("grpc.reflection.v1").items(call, TEXTS)) {
+                    for (var response : responses) {
+                        files.add(descriptor(response.getOrDefault("files", "")));
                     }
                 }
                 return files;
@@ -76,8 +76,8 @@ final class Reflected {
         }
     }
 
-    private static FileDescriptorProto descriptor(String answer) throws Exception {
-        var fields = UnknownFieldSet.parseFrom(Base64.getDecoder().decode(answer));
+    private static FileDescriptorProto descriptor(String response) throws Exception {
+        var fields = UnknownFieldSet.parseFrom(Base64.getDecoder().decode(response));
         ByteString file = fields.getField(1).getLengthDelimitedList().get(0);
         return FileDescriptorProto.parseFrom(file);
     }

@@ -37,17 +37,17 @@ class ReflectionTest {
         var protoc = Protoc.require();
         var files = List.of("parcels/v1/parcels.proto");
         var classes = Compiled.of(protoc, EXAMPLE, output, files);
-        var said =
+        var reflected =
                 Reflected.files(
                         classes,
                         List.of("parcels.v1.Parcels"),
                         "parcels.v1.proto",
                         "google/protobuf/timestamp.proto");
-        assertThat(said.getFirst().getDependencyList())
+        assertThat(reflected.getFirst().getDependencyList())
                 .containsExactly("google/protobuf/timestamp.proto");
-        var understood = protoc.understood(EXAMPLE, output, files).getFileList();
-        assertThat(Reflected.lines(said))
-                .containsExactlyInAnyOrderElementsOf(Reflected.lines(understood));
+        var parsed = protoc.descriptors(EXAMPLE, output, files).getFileList();
+        assertThat(Reflected.lines(reflected))
+                .containsExactlyInAnyOrderElementsOf(Reflected.lines(parsed));
     }
 
     /** Every type, messages and enums within others, a file of another Java package, Empty. */
@@ -56,15 +56,15 @@ class ReflectionTest {
         var protoc = Protoc.require();
         var files = List.of("shop/v1/money.proto", "shop/v1/orders.proto", "shop/v1/routes.proto");
         var classes = Compiled.of(protoc, GOOD, output, files);
-        var said =
+        var reflected =
                 Reflected.files(
                         classes, List.of("shop.v1.Orders", "shop.v1.Articles"), "shop.v1.proto");
-        var understood =
-                protoc.understood(GOOD, output, files).getFileList().stream()
+        var parsed =
+                protoc.descriptors(GOOD, output, files).getFileList().stream()
                         .filter(file -> file.getPackage().equals("shop.v1"))
                         .toList();
-        var lines = Reflected.lines(said);
-        var expected = Reflected.lines(understood);
+        var lines = Reflected.lines(reflected);
+        var expected = Reflected.lines(parsed);
         // A server derives a field's name from its JSON name, which json_name overrides here.
         assertThat(lines.removeIf(line -> line.startsWith(".shop.v1.Order.is_open"))).isTrue();
         assertThat(expected.removeIf(line -> line.startsWith(".shop.v1.Order.open"))).isTrue();
@@ -88,16 +88,16 @@ class ReflectionTest {
             Files.writeString(folder.resolve(text.getKey()), text.getValue());
         }
         var classes = Compiled.of(sources.getParent(), folder.getParent());
-        var said = Reflected.files(classes, List.of("desk.Users", "desk.Desks"), "desk.proto");
+        var reflected = Reflected.files(classes, List.of("desk.Users", "desk.Desks"), "desk.proto");
         var files = Protoc.files(folder.getParent());
         assertThat(files)
                 .containsExactly("desk/Desks.proto", "desk/Users.proto", "desk/messages.proto");
-        var understood = protoc.understood(folder.getParent(), output, files).getFileList();
-        assertThat(Reflected.lines(said))
-                .containsExactlyInAnyOrderElementsOf(Reflected.lines(understood))
+        var parsed = protoc.descriptors(folder.getParent(), output, files).getFileList();
+        assertThat(Reflected.lines(reflected))
+                .containsExactlyInAnyOrderElementsOf(Reflected.lines(parsed))
                 .contains(".desk.UsersGetOneRequest is a message")
                 .anyMatch(line -> line.startsWith(".desk.Person.name = 7"));
-        assertThat(said).extracting(FileDescriptorProto::getPackage).containsExactly("desk");
+        assertThat(reflected).extracting(FileDescriptorProto::getPackage).containsExactly("desk");
     }
 
     private static String service(String name, String methods) {

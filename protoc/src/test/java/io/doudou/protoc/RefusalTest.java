@@ -31,13 +31,13 @@ class RefusalTest {
     @ParameterizedTest
     @MethodSource("files")
     void everyUnsupportedConstructIsReportedWithItsLine(String file) throws Exception {
-        var answer = Protoc.require().respond(BAD, output, List.of(file));
+        var response = Protoc.require().respond(BAD, output, List.of(file));
         var expected = BAD.resolve(file.replace(".proto", ".txt"));
         if (UPDATE) {
-            Files.writeString(expected, answer.getError() + "\n");
+            Files.writeString(expected, response.getError() + "\n");
         }
-        assertThat(answer.getFileList()).isEmpty();
-        assertThat(answer.getError() + "\n").isEqualTo(Files.readString(expected));
+        assertThat(response.getFileList()).isEmpty();
+        assertThat(response.getError() + "\n").isEqualTo(Files.readString(expected));
     }
 
     @Test
@@ -48,9 +48,9 @@ class RefusalTest {
                         "--plugin=protoc-gen-doudou=" + plugin.toAbsolutePath(),
                         "--doudou_out=" + output.toAbsolutePath(),
                         "proto2.proto");
-        var said = Protoc.require().run(BAD, arguments);
-        assertThat(said.status()).isEqualTo(1);
-        assertThat(said.text()).contains(Files.readString(BAD.resolve("proto2.txt")).strip());
+        var result = Protoc.require().run(BAD, arguments);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.text()).contains(Files.readString(BAD.resolve("proto2.txt")).strip());
         try (var files = Files.list(output)) {
             assertThat(files).containsExactly(plugin);
         }

@@ -116,9 +116,9 @@ class UnknownConstantTest {
         var type = classes.loadClass("shop.v1.GetOrderRequest");
         var request = type.getConstructors()[0].newInstance("1", Optional.empty());
         var orders = classes.loadClass("shop.v1.OrdersClient");
-        var made = orders.getMethod("of", ServiceClient.class).invoke(null, client);
+        var ordersClient = orders.getMethod("of", ServiceClient.class).invoke(null, client);
         try {
-            orders.getMethod("getOrder", type).invoke(made, request);
+            orders.getMethod("getOrder", type).invoke(ordersClient, request);
         } catch (InvocationTargetException failure) {
             throw failure.getTargetException();
         }

@@ -25,11 +25,11 @@ class WrittenSourcesTest {
     @TempDir private Path output;
 
     @Test
-    void interfacesAreWhatWasReviewed() throws Exception {
-        var answer = Protoc.require().respond(GOOD, output, files());
-        assertThat(answer.getError()).isEmpty();
+    void sourcesMatchTheGoldenFiles() throws Exception {
+        var response = Protoc.require().respond(GOOD, output, files());
+        assertThat(response.getError()).isEmpty();
         var written = new TreeMap<String, String>();
-        answer.getFileList().forEach(file -> written.put(file.getName(), file.getContent()));
+        response.getFileList().forEach(file -> written.put(file.getName(), file.getContent()));
         if (UPDATE) {
             update(written);
         }

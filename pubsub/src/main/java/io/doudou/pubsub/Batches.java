@@ -40,10 +40,10 @@ final class Batches {
     private final Ticker ticker;
 
     /** The next batches; no entry while no request is in flight. Guarded by "this". */
-    private final Map<Lane, Deque<Publication>> waiting = new HashMap<>();
+    private final Map<OrderingScope, Deque<Publication>> waiting = new HashMap<>();
 
     /** The scope within which messages keep their order. */
-    private record Lane(String topic, String key) {}
+    private record OrderingScope(String topic, String key) {}
 
     Batches(Requests requests, Ticker ticker) {
         this.requests = requests;
@@ -52,20 +52,20 @@ final class Batches {
 
     /** Publishes a message; returns when Pub/Sub has stored it. */
     void publish(String topic, PubsubMessage message) {
-        var patience = requests.patience();
-        var lane = new Lane(topic, message.getOrderingKey());
-        var publication = new Publication(message, ticker.nanos() + patience.toNanos());
-        if (isFirst(lane, publication)) {
-            Thread.ofVirtual().name("doudou-pubsub-publishing").start(() -> send(lane));
+        var timeout = requests.timeLimit();
+        var scope = new OrderingScope(topic, message.getOrderingKey());
+        var publication = new Publication(message, ticker.nanos() + timeout.toNanos());
+        if (enqueue(scope, publication)) {
+            Thread.ofVirtual().name("doudou-pubsub-publishing").start(() -> send(scope));
         }
         try {
-            if (!publication.done.await(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-                var late = requests.late(topic, patience);
-                throw isWithdrawn(lane, publication) ? new Unreachable(late) : new Unknown(late);
+            if (!publication.done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                var late = requests.timeoutMessage(topic, timeout);
+                throw withdraw(scope, publication) ? new Unreachable(late) : new Unknown(late);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            isWithdrawn(lane, publication);
+            withdraw(scope, publication);
             throw new Cancelled("interrupted while publishing to " + topic, stopped);
         }
         if (publication.refused != null) {
@@ -73,25 +73,25 @@ final class Batches {
         }
     }
 
-    private synchronized boolean isFirst(Lane lane, Publication publication) {
-        var isFirst = !waiting.containsKey(lane);
-        waiting.computeIfAbsent(lane, _ -> new ArrayDeque<>()).add(publication);
+    private synchronized boolean enqueue(OrderingScope scope, Publication publication) {
+        var isFirst = !waiting.containsKey(scope);
+        waiting.computeIfAbsent(scope, _ -> new ArrayDeque<>()).add(publication);
         return isFirst;
     }
 
-    private synchronized boolean isWithdrawn(Lane lane, Publication publication) {
-        var queue = waiting.get(lane);
+    private synchronized boolean withdraw(OrderingScope scope, Publication publication) {
+        var queue = waiting.get(scope);
         return queue != null && queue.remove(publication);
     }
 
-    private void send(Lane lane) {
-        for (var batch = next(lane); !batch.isEmpty(); batch = next(lane)) {
-            send(lane, batch);
+    private void send(OrderingScope scope) {
+        for (var batch = next(scope); !batch.isEmpty(); batch = next(scope)) {
+            send(scope, batch);
         }
     }
 
-    private synchronized List<Publication> next(Lane lane) {
-        var queue = waiting.getOrDefault(lane, new ArrayDeque<>());
+    private synchronized List<Publication> next(OrderingScope scope) {
+        var queue = waiting.getOrDefault(scope, new ArrayDeque<>());
         var batch = new ArrayList<Publication>();
         for (int bytes = 0; !queue.isEmpty() && batch.size() < MESSAGES_MAX; ) {
             bytes += queue.getFirst().message.getSerializedSize();
@@ -101,29 +101,29 @@ final class Batches {
             batch.add(queue.removeFirst());
         }
         if (batch.isEmpty()) {
-            waiting.remove(lane);
+            waiting.remove(scope);
         }
         return batch;
     }
 
-    private void send(Lane lane, List<Publication> batch) {
+    private void send(OrderingScope scope, List<Publication> batch) {
         var end = batch.stream().mapToLong(each -> each.endNanos).max().orElseThrow();
         var messages = batch.stream().map(each -> each.message).toList();
         // Time out a little before the publishers do, so that they learn the reason.
-        var patience = Duration.ofNanos(end - ticker.nanos()).multipliedBy(9).dividedBy(10);
+        var timeout = Duration.ofNanos(end - ticker.nanos()).multipliedBy(9).dividedBy(10);
         try {
-            requests.publish(lane.topic, messages, patience);
+            requests.publish(scope.topic, messages, timeout);
         } catch (Requests.Refused refused) {
-            if (batch.size() > 1 && refused.isOfMessages()) {
+            if (batch.size() > 1 && refused.isInvalidMessage()) {
                 // Split the batch, so that only the refused message fails.
-                send(lane, batch.subList(0, batch.size() / 2));
-                send(lane, batch.subList(batch.size() / 2, batch.size()));
+                send(scope, batch.subList(0, batch.size() / 2));
+                send(scope, batch.subList(batch.size() / 2, batch.size()));
                 return;
             }
             batch.forEach(each -> each.refused = refused);
         } catch (RuntimeException unexpected) {
             // Later messages must still be sent.
-            var refused = requests.new Refused(lane.topic, unexpected);
+            var refused = requests.new Refused(scope.topic, unexpected);
             batch.forEach(each -> each.refused = refused);
         }
         batch.forEach(each -> each.done.countDown());

@@ -51,11 +51,11 @@ record Login(String project, CredentialsProvider credentials) {
             throw new IllegalArgumentException(
                     key
                             + " is empty, but must name the JSON file of a service account, or be "
-                            + PubsubOptions.OF_MACHINE
+                            + PubsubOptions.APPLICATION_DEFAULT
                             + " for the login of this machine");
         }
         try {
-            if (chosen.equals(PubsubOptions.OF_MACHINE)) {
+            if (chosen.equals(PubsubOptions.APPLICATION_DEFAULT)) {
                 return GoogleCredentials.getApplicationDefault();
             }
             try (var file = Files.newInputStream(Path.of(chosen))) {

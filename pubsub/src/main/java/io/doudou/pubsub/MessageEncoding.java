@@ -81,7 +81,7 @@ final class MessageEncoding {
     static Message read(PubsubMessage message) {
         var rest = new TreeMap<>(message.getAttributesMap());
         rest.remove(EMPTY);
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         while (!rest.isEmpty()) {
             var first = rest.pollFirstEntry();
             var value = new StringBuilder(first.getValue());
@@ -93,9 +93,9 @@ final class MessageEncoding {
                 value.append(more);
             }
             if (!first.getKey().isBlank()) {
-                fields.put(Message.clean(first.getKey()), Message.clean(value.toString()));
+                headers.put(Message.clean(first.getKey()), Message.clean(value.toString()));
             }
         }
-        return Message.of(fields, message.getData().toByteArray());
+        return Message.of(headers, message.getData().toByteArray());
     }
 }

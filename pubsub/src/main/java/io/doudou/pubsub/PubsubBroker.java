@@ -97,7 +97,7 @@ public final class PubsubBroker implements Broker {
         var dispatcher = new KeptMessages(office, topic, receiver, terms);
         var subscription =
                 new SharedSubscription(
-                        new SharedSubscription.Place(topic, names.topic(topic), name),
+                        new SharedSubscription.ResourceNames(topic, names.topic(topic), name),
                         terms,
                         dispatcher,
                         new SharedSubscription.Owner(

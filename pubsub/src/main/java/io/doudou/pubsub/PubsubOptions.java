@@ -9,7 +9,7 @@ import java.util.List;
 public final class PubsubOptions {
 
     /** The value of {@link #CREDENTIALS} that selects Application Default Credentials. */
-    static final String OF_MACHINE = "default";
+    static final String APPLICATION_DEFAULT = "default";
 
     /** The Google Cloud project of the topics. Empty: that of the service account. */
     public static final Option<String> PROJECT = Option.text("GDD_PUBSUB_PROJECT", "");

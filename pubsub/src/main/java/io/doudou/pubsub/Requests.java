@@ -51,13 +51,13 @@ final class Requests implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** With less time left, another attempt would only hide why the last one failed. */
-    private static final Duration WORTH_ANOTHER = PAUSE.multipliedBy(2);
+    private static final Duration RETRY_TIME_MIN = PAUSE.multipliedBy(2);
 
     /**
      * The <a href="https://cloud.google.com/pubsub/docs/reference/error-codes">transient</a>
      * errors.
      */
-    private static final Set<StatusCode.Code> PASSING =
+    private static final Set<StatusCode.Code> TRANSIENT =
             Set.of(
                     StatusCode.Code.UNAVAILABLE,
                     StatusCode.Code.ABORTED,
@@ -114,16 +114,16 @@ final class Requests implements AutoCloseable {
      *
      * @throws Refused when they were not stored, or the outcome is unknown
      */
-    void publish(String topic, List<PubsubMessage> messages, Duration patience) throws Refused {
+    void publish(String topic, List<PubsubMessage> messages, Duration timeLimit) throws Refused {
         var request = PublishRequest.newBuilder().setTopic(topic).addAllMessages(messages).build();
         try {
-            result(topics.publishCallable(), request, topic, patience);
+            result(topics.publishCallable(), request, topic, timeLimit);
         } catch (Refused refused) {
             if (refused.code != StatusCode.Code.NOT_FOUND) {
                 throw refused;
             }
             createTopic(topic);
-            result(topics.publishCallable(), request, topic, patience);
+            result(topics.publishCallable(), request, topic, timeLimit);
         }
     }
 
@@ -139,7 +139,7 @@ final class Requests implements AutoCloseable {
     void subscribe(Subscription wanted) {
         try {
             create(wanted);
-            requireRightToReceive(wanted.getName());
+            requireReceivePermission(wanted.getName());
         } catch (Refused refused) {
             throw refused.explained();
         }
@@ -172,7 +172,7 @@ final class Requests implements AutoCloseable {
      * to receive by sending an empty acknowledgement, which needs the same one. Other errors say
      * nothing about that permission.
      */
-    private void requireRightToReceive(String name) throws Refused {
+    private void requireReceivePermission(String name) throws Refused {
         var nothing = AcknowledgeRequest.newBuilder().setSubscription(name).build();
         try {
             result(subscriptions.acknowledgeCallable(), nothing, name);
@@ -258,23 +258,24 @@ final class Requests implements AutoCloseable {
     }
 
     /** The configured timeout, shortened to the deadline of the current call. */
-    Duration patience() {
+    Duration timeLimit() {
         return CallScope.current().remaining(ticker, timeout);
     }
 
     /** The message for a timeout with no known cause. */
-    String late(String what, Duration patience) {
+    String timeoutMessage(String resource, Duration timeLimit) {
         return "%s: Pub/Sub at %s did not respond within %s"
-                .formatted(what, address, Durations.format(patience));
+                .formatted(resource, address, Durations.format(timeLimit));
     }
 
-    private <Q, R> R result(UnaryCallable<Q, R> method, Q request, String what) throws Refused {
-        return result(method, request, what, patience());
+    private <Q, R> R result(UnaryCallable<Q, R> method, Q request, String resource) throws Refused {
+        return result(method, request, resource, timeLimit());
     }
 
-    private <Q, R> R result(UnaryCallable<Q, R> method, Q request, String what, Duration patience)
+    private <Q, R> R result(
+            UnaryCallable<Q, R> method, Q request, String resource, Duration timeLimit)
             throws Refused {
-        var end = ticker.nanos() + patience.toNanos();
+        var end = ticker.nanos() + timeLimit.toNanos();
         while (true) {
             var left = Duration.ofNanos(Math.max(1, end - ticker.nanos()));
             var context =
@@ -286,31 +287,32 @@ final class Requests implements AutoCloseable {
                 return sent.get();
             } catch (ExecutionException failed) {
                 var refused =
-                        new Refused(what, failed.getCause() == null ? failed : failed.getCause());
-                if (!PASSING.contains(refused.code)
-                        || end - ticker.nanos() <= WORTH_ANOTHER.toNanos()) {
+                        new Refused(
+                                resource, failed.getCause() == null ? failed : failed.getCause());
+                if (!TRANSIENT.contains(refused.code)
+                        || end - ticker.nanos() <= RETRY_TIME_MIN.toNanos()) {
                     throw refused;
                 }
-                pause(what);
+                pause(resource);
                 channel.resetConnectBackoff();
             } catch (InterruptedException stopped) {
                 sent.cancel(true);
-                throw interrupted(what, stopped);
+                throw interrupted(resource, stopped);
             }
         }
     }
 
-    private void pause(String what) {
+    private void pause(String resource) {
         try {
             ticker.sleep(PAUSE);
         } catch (InterruptedException stopped) {
-            throw interrupted(what, stopped);
+            throw interrupted(resource, stopped);
         }
     }
 
-    private Cancelled interrupted(String what, InterruptedException stopped) {
+    private Cancelled interrupted(String resource, InterruptedException stopped) {
         Thread.currentThread().interrupt();
-        return new Cancelled("interrupted while waiting for Pub/Sub: " + what, stopped);
+        return new Cancelled("interrupted while waiting for Pub/Sub: " + resource, stopped);
     }
 
     @Override
@@ -324,22 +326,22 @@ final class Requests implements AutoCloseable {
     final class Refused extends Exception {
 
         private final StatusCode.Code code;
-        private final String what;
+        private final String resource;
 
-        Refused(String what, Throwable cause) {
+        Refused(String resource, Throwable cause) {
             super(cause);
-            this.what = what;
+            this.resource = resource;
             this.code = code(cause);
         }
 
         /** Whether an invalid message caused it, so that the rest of its batch may be accepted. */
-        boolean isOfMessages() {
+        boolean isInvalidMessage() {
             return code == StatusCode.Code.INVALID_ARGUMENT;
         }
 
         RuntimeException explained() {
             var cause = getCause();
-            var text = "%s: Pub/Sub at %s ".formatted(what, address);
+            var text = "%s: Pub/Sub at %s ".formatted(resource, address);
             return switch (code) {
                 case INVALID_ARGUMENT ->
                         new IllegalArgumentException(text + "refuses this: " + message(), cause);

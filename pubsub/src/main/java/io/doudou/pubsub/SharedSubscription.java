@@ -48,16 +48,16 @@ final class SharedSubscription implements Subscription {
     private static final Logger LOG = System.getLogger(SharedSubscription.class.getName());
 
     /** Closing waits for this much silence, because Pub/Sub does not say how much is left. */
-    private static final Duration QUIET = Duration.ofMillis(250);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(250);
 
     /** Pub/Sub does not confirm a stream: one counts as accepted when it has lasted so long. */
-    private static final Duration ACCEPTED = Duration.ofSeconds(2);
+    private static final Duration ACCEPTED_AFTER = Duration.ofSeconds(2);
 
     /** How often to check whether a stream is connected. */
-    private static final Duration CONNECTING = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** How long stopping a stream, which returns its messages, may take. */
-    private static final Duration STOP = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * When a killed process's subscription without a queue expires; the <a
@@ -66,7 +66,7 @@ final class SharedSubscription implements Subscription {
     private static final long EXPIRES_DAYS = 1;
 
     /** How long messages are retained for a disconnected subscriber without a queue. */
-    private static final long KEPT_HOURS = 1;
+    private static final long RETENTION_HOURS = 1;
 
     /** How long a message may be buffered and processed before Pub/Sub redelivers it. */
     private static final Duration PROCESSING_MAX = Duration.ofDays(1);
@@ -75,7 +75,7 @@ final class SharedSubscription implements Subscription {
     private static final long WAITING_BYTES_MAX =
             Math.min(16 << 20, MessageBudget.ofMemory().aheadMax());
 
-    private final Place place;
+    private final ResourceNames names;
     private final Terms terms;
     private final KeptMessages dispatcher;
     private final Owner owner;
@@ -97,7 +97,7 @@ final class SharedSubscription implements Subscription {
      * @param topicName the topic in Pub/Sub
      * @param name the subscription in Pub/Sub
      */
-    record Place(String topic, String topicName, String name) {}
+    record ResourceNames(String topic, String topicName, String name) {}
 
     /** The resources that the subscriptions of one broker share. */
     record Owner(
@@ -108,14 +108,14 @@ final class SharedSubscription implements Subscription {
             Ticker ticker,
             Consumer<SharedSubscription> forget) {}
 
-    SharedSubscription(Place place, Terms terms, KeptMessages dispatcher, Owner owner) {
-        this.place = place;
+    SharedSubscription(ResourceNames names, Terms terms, KeptMessages dispatcher, Owner owner) {
+        this.names = names;
         this.terms = terms;
         this.dispatcher = dispatcher;
         this.owner = owner;
         this.idleSince = owner.ticker().nanos();
-        this.receiving = owner.workers().create("pubsub-" + place.topic(), this::receive);
-        this.reception = new Reception(place.topic(), receiving, owner.ticker());
+        this.receiving = owner.workers().create("pubsub-" + names.topic(), this::receive);
+        this.reception = new Reception(names.topic(), receiving, owner.ticker());
     }
 
     /** Subscribes; deferred while Pub/Sub is down. */
@@ -138,12 +138,12 @@ final class SharedSubscription implements Subscription {
     private void subscribe() {
         var wanted =
                 com.google.pubsub.v1.Subscription.newBuilder()
-                        .setName(place.name())
-                        .setTopic(place.topicName())
+                        .setName(names.name())
+                        .setTopic(names.topicName())
                         .setEnableMessageOrdering(true)
                         .setAckDeadlineSeconds(Math.toIntExact(owner.lease().toSeconds()));
         if (terms.queue().isEmpty()) {
-            wanted.setMessageRetentionDuration(Durations.fromHours(KEPT_HOURS))
+            wanted.setMessageRetentionDuration(Durations.fromHours(RETENTION_HOURS))
                     .setExpirationPolicy(
                             ExpirationPolicy.newBuilder().setTtl(Durations.fromDays(EXPIRES_DAYS)));
         }
@@ -157,8 +157,8 @@ final class SharedSubscription implements Subscription {
             if (!isSubscribed) {
                 subscribe();
             }
-        } catch (ServiceException | IllegalArgumentException away) {
-            reception.failedAndPause(away);
+        } catch (ServiceException | IllegalArgumentException failure) {
+            reception.failedAndPause(failure);
             return;
         }
         reception.failedAndPause(stream());
@@ -166,19 +166,19 @@ final class SharedSubscription implements Subscription {
 
     /** Receives on one stream; returns why that has ended. */
     private RuntimeException stream() throws InterruptedException {
-        var lost = new Loss();
+        var streamFailure = new StreamFailure();
         var channel = owner.connections().open();
         try (var callbacks = executor();
                 var system = executor()) {
-            var subscriber = subscriber(channel, lost, callbacks, system);
-            subscriber.addListener(onFailure(lost), Runnable::run);
+            var subscriber = subscriber(channel, streamFailure, callbacks, system);
+            subscriber.addListener(onFailure(streamFailure), Runnable::run);
             subscriber.startAsync();
-            watch(channel, lost);
+            watch(channel, streamFailure);
             try {
-                awaitLoss(channel, lost);
+                awaitFailure(channel, streamFailure);
                 // Report it now, because stopping the stream waits for a busy receiver.
-                reception.failed(lost.reason());
-                return lost.reason();
+                reception.failed(streamFailure.reason());
+                return streamFailure.reason();
             } finally {
                 isSubscribed = false;
                 stop(subscriber);
@@ -191,26 +191,27 @@ final class SharedSubscription implements Subscription {
     }
 
     /** Polls, because a subscription whose topic was deleted silently receives nothing. */
-    private void awaitLoss(ManagedChannel channel, Loss lost) throws InterruptedException {
-        if (!isAccepted(channel, lost)) {
+    private void awaitFailure(ManagedChannel channel, StreamFailure streamFailure)
+            throws InterruptedException {
+        if (!isAccepted(channel, streamFailure)) {
             return;
         }
         reception.recovered();
-        while (!lost.happensWithin(owner.lease())) {
-            if (owner.requests().isDetached(place.name())) {
-                lost.because(new Unreachable(place.topicName() + " was deleted in Pub/Sub"));
+        while (!streamFailure.happensWithin(owner.lease())) {
+            if (owner.requests().isDetached(names.name())) {
+                streamFailure.fail(new Unreachable(names.topicName() + " was deleted in Pub/Sub"));
             }
         }
     }
 
-    private static boolean isAccepted(ManagedChannel channel, Loss lost)
+    private static boolean isAccepted(ManagedChannel channel, StreamFailure streamFailure)
             throws InterruptedException {
         while (channel.getState(false) != ConnectivityState.READY) {
-            if (lost.happensWithin(CONNECTING)) {
+            if (streamFailure.happensWithin(POLL_INTERVAL)) {
                 return false;
             }
         }
-        return !lost.happensWithin(ACCEPTED);
+        return !streamFailure.happensWithin(ACCEPTED_AFTER);
     }
 
     private static ScheduledExecutorService executor() {
@@ -219,19 +220,19 @@ final class SharedSubscription implements Subscription {
 
     private Subscriber subscriber(
             ManagedChannel channel,
-            Loss lost,
+            StreamFailure streamFailure,
             ScheduledExecutorService callbacks,
             ScheduledExecutorService system) {
         MessageReceiver receiver =
                 (message, reply) -> {
-                    if (!lost.hasHappened()) {
+                    if (!streamFailure.hasHappened()) {
                         deliver(message, reply);
                     } else {
                         // The next stream gets it again.
                         reply.nack();
                     }
                 };
-        return Subscriber.newBuilder(place.name(), receiver)
+        return Subscriber.newBuilder(names.name(), receiver)
                 .setChannelProvider(Connections.provider(channel))
                 .setCredentialsProvider(owner.connections().credentials())
                 .setExecutorProvider(FixedExecutorProvider.create(callbacks))
@@ -249,34 +250,36 @@ final class SharedSubscription implements Subscription {
                 .setSubscriberShutdownSettings(
                         SubscriberShutdownSettings.newBuilder()
                                 .setMode(SubscriberShutdownSettings.ShutdownMode.NACK_IMMEDIATELY)
-                                .setTimeout(STOP)
+                                .setTimeout(STOP_TIMEOUT)
                                 .build())
                 .build();
     }
 
-    private ApiService.Listener onFailure(Loss lost) {
+    private ApiService.Listener onFailure(StreamFailure streamFailure) {
         return new ApiService.Listener() {
             @Override
             public void failed(ApiService.State from, Throwable failure) {
-                lost.because(owner.requests().explained(place.name(), failure));
+                streamFailure.fail(owner.requests().explained(names.name(), failure));
             }
         };
     }
 
     /** Watches the connection, because the library would reconnect with a growing back-off. */
-    private void watch(ManagedChannel channel, Loss lost) {
+    private void watch(ManagedChannel channel, StreamFailure streamFailure) {
         var state = channel.getState(false);
         if (state == ConnectivityState.TRANSIENT_FAILURE) {
-            lost.because(
+            streamFailure.fail(
                     new Unreachable("Pub/Sub at " + owner.connections().address() + " is down"));
         } else if (state != ConnectivityState.SHUTDOWN) {
-            channel.notifyWhenStateChanged(state, () -> watch(channel, lost));
+            channel.notifyWhenStateChanged(state, () -> watch(channel, streamFailure));
         }
     }
 
     private static void stop(Subscriber subscriber) {
         try {
-            subscriber.stopAsync().awaitTerminated(2 * STOP.toMillis(), TimeUnit.MILLISECONDS);
+            subscriber
+                    .stopAsync()
+                    .awaitTerminated(2 * STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | IllegalStateException failed) {
             LOG.log(Level.DEBUG, "a Pub/Sub stream did not stop cleanly", failed);
         }
@@ -304,7 +307,7 @@ final class SharedSubscription implements Subscription {
             LOG.log(
                     Level.WARNING,
                     "a message of {0} is dropped: {1}",
-                    place.topic(),
+                    names.topic(),
                     tooLarge.getMessage());
             return true;
         }
@@ -314,7 +317,7 @@ final class SharedSubscription implements Subscription {
 
     @Override
     public String topic() {
-        return place.topic();
+        return names.topic();
     }
 
     @Override
@@ -339,7 +342,7 @@ final class SharedSubscription implements Subscription {
     void closeAndWait() {
         close();
         try {
-            var _ = ended.await(terms.drain().plus(STOP).toMillis(), TimeUnit.MILLISECONDS);
+            var _ = ended.await(terms.drain().plus(STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -349,10 +352,10 @@ final class SharedSubscription implements Subscription {
         try {
             while (end - owner.ticker().nanos() > 0) {
                 var quiet = Duration.ofNanos(owner.ticker().nanos() - idleSince);
-                if (!delivering.isLocked() && quiet.compareTo(QUIET) >= 0) {
+                if (!delivering.isLocked() && quiet.compareTo(QUIET_PERIOD) >= 0) {
                     return;
                 }
-                owner.ticker().sleep(QUIET.dividedBy(10));
+                owner.ticker().sleep(QUIET_PERIOD.dividedBy(10));
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -362,18 +365,18 @@ final class SharedSubscription implements Subscription {
     private void end(long end) {
         dispatcher.close(Duration.ofNanos(Math.max(0, end - owner.ticker().nanos())));
         try {
-            if (delivering.tryLock(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (delivering.tryLock(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 delivering.unlock();
             }
             receiving.close();
-            receiving.join(STOP.multipliedBy(3));
+            receiving.join(STOP_TIMEOUT.multipliedBy(3));
             if (terms.queue().isEmpty()) {
-                CallScope.NONE.within(STOP, owner.ticker()).call(this::delete);
+                CallScope.NONE.within(STOP_TIMEOUT, owner.ticker()).call(this::delete);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        } catch (ServiceException away) {
-            LOG.log(Level.DEBUG, "{0} expires later: {1}", place.name(), away.getMessage());
+        } catch (ServiceException failure) {
+            LOG.log(Level.DEBUG, "{0} expires later: {1}", names.name(), failure.getMessage());
         } finally {
             owner.forget().accept(this);
             ended.countDown();
@@ -381,18 +384,18 @@ final class SharedSubscription implements Subscription {
     }
 
     private boolean delete() {
-        owner.requests().unsubscribe(place.name());
+        owner.requests().unsubscribe(names.name());
         return true;
     }
 
     /** The end of a stream, with the first reason for it. Thread-safe. */
-    private static final class Loss {
+    private static final class StreamFailure {
 
         private final CompletableFuture<RuntimeException> reason = new CompletableFuture<>();
         private final CountDownLatch happened = new CountDownLatch(1);
 
-        void because(RuntimeException why) {
-            reason.complete(why);
+        void fail(RuntimeException cause) {
+            reason.complete(cause);
             happened.countDown();
         }
 

@@ -52,7 +52,7 @@ class PubsubFaultsTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 
     /** Enough for several attempts. */
-    private static final Duration AWAY = Duration.ofSeconds(1);
+    private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(1);
 
     /** Time for many megabytes on a busy machine. */
     private static final Duration AMPLE = Duration.ofMinutes(1);
@@ -67,7 +67,7 @@ class PubsubFaultsTest {
     @Test
     void aSubscriptionIsMadeAgainWhenAServerReturnsThatHasForgottenIt() throws Exception {
         try (var server = PubsubServer.start();
-                var broker = open(server.settings().with(PubsubOptions.TIMEOUT, AWAY))) {
+                var broker = open(server.settings().with(PubsubOptions.TIMEOUT, OUTAGE_TIMEOUT))) {
             var got = received(broker, "orders", Terms.queue("a"));
             publishUntilReceived(broker, "before", got);
             server.kill();
@@ -90,9 +90,9 @@ class PubsubFaultsTest {
             var publishing = Thread.ofVirtual().start(() -> publish(broker, left, accepted));
             for (int i = 1; i <= 2; i++) {
                 eventually(() -> left.size() < accepted.get());
-                server.toggle();
+                server.toggleOutage();
                 Ticker.system().sleep(SHORT);
-                server.toggle();
+                server.toggleOutage();
             }
             publishing.join();
             assertThat(accepted).hasValue(MESSAGES);
@@ -298,10 +298,10 @@ class PubsubFaultsTest {
                 "GDD_PUBSUB_PROJECT is empty");
     }
 
-    private static void assertRefused(Settings settings, String why) {
+    private static void assertRefused(Settings settings, String reason) {
         assertThatThrownBy(() -> Login.of(settings))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     private static Broker open(Settings settings) {

@@ -127,7 +127,7 @@ class PubsubLoginTest {
     }
 
     @Test
-    void aUserWhoMayNotReceiveFromASubscriptionThatExistsIsToldAtTheStart() {
+    void subscribingFailsWithoutPermissionToReceive() {
         try (var operator = open(settings)) {
             operator.subscribe("orders", _ -> {}, Terms.queue("a"));
         }
@@ -183,8 +183,8 @@ class PubsubLoginTest {
         try (var broker = open(settings)) {
             var got = received(broker, "orders", Terms.queue("a"));
             proxy.refuse(Status.UNAUTHENTICATED, "CreateSubscription", "StreamingPull");
-            emulator.toggle();
-            emulator.toggle();
+            emulator.toggleOutage();
+            emulator.toggleOutage();
             eventually(() -> broker.workers().toString().contains("GDD_PUBSUB_CREDENTIALS"));
             eventually(() -> !proxy.refused("CreateSubscription").isEmpty());
             proxy.allowAll();

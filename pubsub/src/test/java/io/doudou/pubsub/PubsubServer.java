@@ -19,7 +19,7 @@ final class PubsubServer implements AutoCloseable {
     private PubsubServer(String address, String... refusals) throws IOException {
         this.process = run(address, refusals);
         this.output = process.inputReader();
-        this.address = said();
+        this.address = readLine();
     }
 
     /**
@@ -38,7 +38,7 @@ final class PubsubServer implements AutoCloseable {
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
-    private String said() throws IOException {
+    private String readLine() throws IOException {
         var line = output.readLine();
         if (line == null) {
             throw new AssertionError("the server has ended");
@@ -47,18 +47,18 @@ final class PubsubServer implements AutoCloseable {
     }
 
     /** Toggles an outage, which closes and refuses all connections but keeps the data. */
-    void toggle() throws IOException {
+    void toggleOutage() throws IOException {
         var input = process.outputWriter();
         input.newLine();
         input.flush();
-        said();
+        readLine();
     }
 
     /** Starts it again at the same address, with nothing stored. */
     void begin() throws IOException {
         process = run(address);
         output = process.inputReader();
-        said();
+        readLine();
     }
 
     Settings settings() {

@@ -103,8 +103,8 @@ final class Arrivals extends DefaultConsumer {
     }
 
     /** The next event; null when there is none in time. */
-    @Nullable Arrival poll(Duration patience) throws InterruptedException {
-        var next = arrived.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+    @Nullable Arrival poll(Duration timeout) throws InterruptedException {
+        var next = arrived.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         if (next != null) {
             release(next);
         }

@@ -19,14 +19,14 @@ final class BidiStream implements Talk.Line {
     /**
      * Creates a side that does not know the other one yet.
      *
-     * @param what names the stream at the beginning of error messages
+     * @param description names the stream at the beginning of error messages
      * @param whenLost runs when the other side has left or vanished
      */
-    BidiStream(BidiStreams streams, String id, String what, Runnable whenLost) {
+    BidiStream(BidiStreams streams, String id, String description, Runnable whenLost) {
         this.streams = streams;
         this.id = id;
         this.whenLost = whenLost;
-        this.talk = new Talk(what, this, streams.budget(), streams.ticker());
+        this.talk = new Talk(description, this, streams.budget(), streams.ticker());
     }
 
     void setPeer(String inbox, String stream) {
@@ -47,11 +47,11 @@ final class BidiStream implements Talk.Line {
     }
 
     @Override
-    public void say(Said said) {
+    public void say(Said frame) {
         if (!hasPeer()) {
             throw new Unreachable("the other side of the stream is not known yet");
         }
-        streams.send(peerInbox, peerId, id, said);
+        streams.send(peerInbox, peerId, id, frame);
     }
 
     @Override

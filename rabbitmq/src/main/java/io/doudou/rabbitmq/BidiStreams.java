@@ -50,8 +50,8 @@ final class BidiStreams implements AutoCloseable {
         return budget;
     }
 
-    BidiStream begin(String what, Runnable whenLost) {
-        var stream = new BidiStream(this, "" + ids.incrementAndGet(), what, whenLost);
+    BidiStream begin(String description, Runnable whenLost) {
+        var stream = new BidiStream(this, "" + ids.incrementAndGet(), description, whenLost);
         open.put(stream.id(), stream);
         heartbeats.start();
         synchronized (this) {
@@ -69,13 +69,13 @@ final class BidiStreams implements AutoCloseable {
      *
      * @throws ServiceException when there is no connection
      */
-    void send(String inbox, String id, String ownId, Said said) {
+    void send(String inbox, String id, String ownId, Said frame) {
         var sender = connection.get();
         sender.await(Duration.ZERO);
-        var message = TransportMessages.message(said);
+        var message = TransportMessages.message(frame);
         var properties =
                 TransportMessages.properties(
-                        TransportMessages.type(said), id, ownId, sender.inbox(), message);
+                        TransportMessages.type(frame), id, ownId, sender.inbox(), message);
         sender.send(new TransportConnection.Outgoing(inbox, properties, message.body()));
     }
 
@@ -86,16 +86,16 @@ final class BidiStreams implements AutoCloseable {
         }
         try {
             stream.talk().heard(TransportMessages.frame(properties, body));
-        } catch (IllegalArgumentException nonsense) {
-            stream.talk().nonsense("sent an invalid frame: " + nonsense.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            stream.talk().nonsense("sent an invalid frame: " + invalid.getMessage());
         }
     }
 
     /** A frame did not arrive. */
-    void lost(BasicProperties properties, String why) {
+    void lost(BasicProperties properties, String reason) {
         var stream = open.get(String.valueOf(properties.getMessageId()));
         if (stream != null) {
-            stream.talk().broken(new Unknown(why));
+            stream.talk().broken(new Unknown(reason));
         }
     }
 
@@ -111,14 +111,14 @@ final class BidiStreams implements AutoCloseable {
 
     private static void heartbeat(BidiStream stream) {
         if (stream.talk().silence().compareTo(SILENCE_MAX) > 0) {
-            var sentence = "the other side has sent nothing for " + SILENCE_MAX.toSeconds() + " s";
-            stream.talk().broken(new Unknown(sentence));
+            var message = "the other side has sent nothing for " + SILENCE_MAX.toSeconds() + " s";
+            stream.talk().broken(new Unknown(message));
             return;
         }
         try {
             stream.say(new Said.Alive());
-        } catch (ServiceException away) {
-            stream.talk().broken(away);
+        } catch (ServiceException unreachable) {
+            stream.talk().broken(unreachable);
         }
     }
 

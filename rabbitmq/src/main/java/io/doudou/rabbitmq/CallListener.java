@@ -44,11 +44,11 @@ final class CallListener implements Transport.Arrivals {
     /** Concurrent bidirectional streams; further ones are refused. */
     private static final int STREAMS_MAX = 1_000;
 
-    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(5);
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     /** How often to check for calls that have timed out. */
-    private static final Duration WATCH = Duration.ofMillis(500);
+    private static final Duration DEADLINE_CHECK_INTERVAL = Duration.ofMillis(500);
 
     private final ServerConnection server;
     private final TransportConnection connection;
@@ -58,14 +58,14 @@ final class CallListener implements Transport.Arrivals {
     private final Transport.Answerer answerer;
     private final Ticker ticker;
     private final Consumer<String> whenClosed;
-    private final Worker watch;
+    private final Worker deadlineChecker;
     private final Worker restoring;
 
     // The deadlines of running calls. Guarded by "this", on which draining waits.
     private final Map<Thread, Long> running = new HashMap<>();
     private final Set<Thread> streaming = new HashSet<>();
     private @Nullable Channel channel;
-    private String consumer = "";
+    private String consumerTag = "";
     private CountDownLatch cancelled = new CountDownLatch(1);
     private boolean left;
 
@@ -87,7 +87,7 @@ final class CallListener implements Transport.Arrivals {
         this.answerer = answerer;
         this.ticker = ticker;
         this.whenClosed = whenClosed;
-        this.watch = workers.create("rabbitmq-time-limits", this::watch);
+        this.deadlineChecker = workers.create("rabbitmq-time-limits", this::checkDeadlines);
         this.restoring = workers.create("rabbitmq-calls", this::restore);
     }
 
@@ -106,7 +106,7 @@ final class CallListener implements Transport.Arrivals {
             }
             throw server.explained(refused);
         }
-        watch.start();
+        deadlineChecker.start();
         restoring.start();
     }
 
@@ -144,7 +144,7 @@ final class CallListener implements Transport.Arrivals {
                             }
                         });
         synchronized (this) {
-            consumer = tag;
+            consumerTag = tag;
         }
     }
 
@@ -161,12 +161,12 @@ final class CallListener implements Transport.Arrivals {
         }
         try {
             // Responses need the other channel.
-            connection.await(RETRY);
+            connection.await(RETRY_PAUSE);
             receive();
             restoring.recovered();
-        } catch (IOException | ShutdownSignalException | ServiceException away) {
-            restoring.hindered(String.valueOf(server.explained(away).getMessage()));
-            ticker.sleep(RETRY);
+        } catch (IOException | ShutdownSignalException | ServiceException unreachable) {
+            restoring.hindered(String.valueOf(server.explained(unreachable).getMessage()));
+            ticker.sleep(RETRY_PAUSE);
         }
     }
 
@@ -197,7 +197,7 @@ final class CallListener implements Transport.Arrivals {
                         .unstarted(() -> run(properties, message));
         synchronized (this) {
             if (running.size() < CALLS_MAX) {
-                running.put(thread, ticker.nanos() + limit(properties).toNanos());
+                running.put(thread, ticker.nanos() + timeout(properties).toNanos());
                 thread.start();
                 notifyAll();
                 return;
@@ -206,7 +206,7 @@ final class CallListener implements Transport.Arrivals {
         respond(properties, TransportMessages.REFUSED, "too many calls at once");
     }
 
-    private static Duration limit(BasicProperties properties) {
+    private static Duration timeout(BasicProperties properties) {
         try {
             return Duration.ofMillis(Long.parseLong(String.valueOf(properties.getExpiration())));
         } catch (NumberFormatException none) {
@@ -234,14 +234,14 @@ final class CallListener implements Transport.Arrivals {
 
     private void open(BasicProperties call, Message opening) {
         var thread = new AtomicReference<Thread>();
-        var here =
+        var stream =
                 streams.begin(
                         "a bidirectional stream at " + address, () -> thread.get().interrupt());
-        here.setPeer(String.valueOf(call.getReplyTo()), String.valueOf(call.getMessageId()));
+        stream.setPeer(String.valueOf(call.getReplyTo()), String.valueOf(call.getMessageId()));
         thread.set(
                 Thread.ofVirtual()
                         .name("doudou-talk-" + address)
-                        .unstarted(() -> converse(here, opening)));
+                        .unstarted(() -> serveStream(stream, opening)));
         synchronized (this) {
             if (streaming.size() < STREAMS_MAX) {
                 streaming.add(thread.get());
@@ -250,7 +250,7 @@ final class CallListener implements Transport.Arrivals {
                         TransportMessages.properties(
                                 TransportMessages.OPENED,
                                 id,
-                                here.id(),
+                                stream.id(),
                                 connection.inbox(),
                                 Message.of(""));
                 respond(call, opened, new byte[0]);
@@ -258,24 +258,24 @@ final class CallListener implements Transport.Arrivals {
                 return;
             }
         }
-        here.closed();
+        stream.closed();
         respond(
                 call,
                 TransportMessages.REFUSED,
                 "it has " + STREAMS_MAX + " bidirectional streams already");
     }
 
-    private void converse(BidiStream here, Message opening) {
+    private void serveStream(BidiStream stream, Message opening) {
         try {
-            here.talk().answer(answerer, opening);
+            stream.talk().answer(answerer, opening);
         } finally {
             ended();
         }
     }
 
-    private void respond(BasicProperties call, String type, String why) {
+    private void respond(BasicProperties call, String type, String reason) {
         var id = String.valueOf(call.getCorrelationId());
-        respond(call, TransportMessages.because(type, id, why), new byte[0]);
+        respond(call, TransportMessages.errorProperties(type, id, reason), new byte[0]);
     }
 
     /**
@@ -293,13 +293,13 @@ final class CallListener implements Transport.Arrivals {
     }
 
     /** Interrupts calls whose time limit has passed; waits while there are no calls. */
-    private void watch() throws InterruptedException {
+    private void checkDeadlines() throws InterruptedException {
         synchronized (this) {
             while (running.isEmpty()) {
                 wait();
             }
         }
-        ticker.sleep(WATCH);
+        ticker.sleep(DEADLINE_CHECK_INTERVAL);
         synchronized (this) {
             var now = ticker.nanos();
             running.forEach(
@@ -314,7 +314,7 @@ final class CallListener implements Transport.Arrivals {
     @Override
     public boolean drain(Duration grace) throws InterruptedException {
         var end = ticker.nanos() + grace.toNanos();
-        leave();
+        unsubscribe();
         synchronized (this) {
             while (!running.isEmpty() || !streaming.isEmpty()) {
                 var millis = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
@@ -330,11 +330,11 @@ final class CallListener implements Transport.Arrivals {
     @Override
     public void close() {
         try {
-            leave();
+            unsubscribe();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        watch.close();
+        deadlineChecker.close();
         synchronized (this) {
             running.keySet().forEach(Thread::interrupt);
             streaming.forEach(Thread::interrupt);
@@ -342,7 +342,7 @@ final class CallListener implements Transport.Arrivals {
     }
 
     /** Deletes the queue, and returns when all calls that have arrived are running. */
-    private void leave() throws InterruptedException {
+    private void unsubscribe() throws InterruptedException {
         Channel last;
         CountDownLatch end;
         synchronized (this) {
@@ -356,12 +356,12 @@ final class CallListener implements Transport.Arrivals {
         restoring.close();
         try {
             if (last != null && last.isOpen()) {
-                last.basicCancel(consumer);
-                end.await(LEAVE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                last.basicCancel(consumerTag);
+                end.await(CANCEL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 last.queueDelete(address);
             }
-        } catch (IOException | ShutdownSignalException away) {
-            LOG.log(Level.DEBUG, "the queue " + address + " ends with the connection", away);
+        } catch (IOException | ShutdownSignalException unreachable) {
+            LOG.log(Level.DEBUG, "the queue " + address + " ends with the connection", unreachable);
         } finally {
             if (last != null) {
                 Topology.closeQuietly(last);

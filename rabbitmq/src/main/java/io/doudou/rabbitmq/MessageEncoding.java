@@ -38,13 +38,13 @@ final class MessageEncoding {
     private static final int TYPE_CHARS_MAX = 80;
 
     /** The overhead of a header: two lengths and a type. */
-    private static final int FIELD_BYTES = 6;
+    private static final int HEADER_OVERHEAD_BYTES = 6;
 
     /**
      * Headers that the server itself adds, which are no part of a message: how often it delivered
      * one, and why it made one a <a href="https://www.rabbitmq.com/docs/dlx">dead letter</a>.
      */
-    private static final Pattern OF_SERVER =
+    private static final Pattern SERVER_HEADERS =
             Pattern.compile("x-(delivery-count|acquired-count|death|(first|last)-death-\\w+)");
 
     private static final String DEATH_REASON = "x-first-death-reason";
@@ -60,15 +60,15 @@ final class MessageEncoding {
     static BasicProperties write(Message message) {
         var bytes = 0;
         var headers = new HashMap<String, Object>();
-        for (var field : message.header().entrySet()) {
-            var nameBytes = field.getKey().getBytes(UTF_8).length;
+        for (var header : message.header().entrySet()) {
+            var nameBytes = header.getKey().getBytes(UTF_8).length;
             if (nameBytes > NAME_BYTES_MAX) {
                 throw new IllegalArgumentException(
                         "the name of a header has %d bytes, but RabbitMQ takes %d"
                                 .formatted(nameBytes, NAME_BYTES_MAX));
             }
-            bytes += nameBytes + field.getValue().getBytes(UTF_8).length + FIELD_BYTES;
-            headers.put(field.getKey(), field.getValue());
+            bytes += nameBytes + header.getValue().getBytes(UTF_8).length + HEADER_OVERHEAD_BYTES;
+            headers.put(header.getKey(), header.getValue());
         }
         if (bytes > HEADER_BYTES_MAX) {
             throw new IllegalArgumentException(
@@ -92,26 +92,28 @@ final class MessageEncoding {
      * @throws IllegalArgumentException when it exceeds the limits of a message
      */
     static Message read(String topic, BasicProperties properties, byte[] body) {
-        var fields = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        var result = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         if (properties.getContentType() != null) {
-            fields.put(Message.CONTENT_TYPE, Message.clean(properties.getContentType()));
+            result.put(Message.CONTENT_TYPE, Message.clean(properties.getContentType()));
         }
         var headers = Objects.requireNonNullElse(properties.getHeaders(), Map.<String, Object>of());
         headers.forEach(
                 (name, value) -> {
-                    if (isText(value) && !name.isBlank() && !OF_SERVER.matcher(name).matches()) {
-                        fields.put(Message.clean(name), Message.clean(value.toString()));
+                    if (isText(value)
+                            && !name.isBlank()
+                            && !SERVER_HEADERS.matcher(name).matches()) {
+                        result.put(Message.clean(name), Message.clean(value.toString()));
                     }
                 });
         if (DeadLetter.isTopic(topic) && headers.get(DEATH_REASON) != null) {
             var end = topic.length() - DeadLetter.SUFFIX.length();
-            fields.putIfAbsent(DeadLetter.TOPIC, topic.substring(0, end));
-            fields.putIfAbsent(
+            result.putIfAbsent(DeadLetter.TOPIC, topic.substring(0, end));
+            result.putIfAbsent(
                     DeadLetter.REASON,
                     Message.clean(
                             headers.get(DEATH_REASON) + " in queue " + headers.get(DEATH_QUEUE)));
         }
-        return Message.of(fields, body);
+        return Message.of(result, body);
     }
 
     /** Other programs may send numbers; tables and lists are not supported as headers. */

@@ -42,19 +42,19 @@ final class Publication {
         done.countDown();
     }
 
-    void failed(RuntimeException why) {
-        failure = why;
+    void failed(RuntimeException cause) {
+        failure = cause;
         done.countDown();
     }
 
     /** Waits for the result; false when there is none in time. */
-    boolean isDone(Duration patience) throws InterruptedException {
-        if (!done.await(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+    boolean await(Duration timeout) throws InterruptedException {
+        if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             return false;
         }
-        var why = failure;
-        if (why != null) {
-            throw why;
+        var cause = failure;
+        if (cause != null) {
+            throw cause;
         }
         return true;
     }

@@ -38,14 +38,14 @@ final class Publishing implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Publishing.class.getName());
 
-    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration RETRY_MIN = Duration.ofMillis(100);
     private static final Duration RETRY_MAX = Duration.ofSeconds(1);
 
     /** A server that comes back sooner was not restarted, so it has its queues. */
     private static final Duration RESTART_MIN = Duration.ofMillis(500);
 
     /** How long subscribers may take to recreate their queues. */
-    private static final Duration SETTLING = Duration.ofSeconds(2);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     private final ServerConnection server;
     private final Topology topology;
@@ -61,13 +61,13 @@ final class Publishing implements AutoCloseable {
     // Confined to the worker.
     private @Nullable ConfirmedChannel channel;
     private @Nullable Connection watched;
-    private Duration pause = RETRY;
-    private boolean isAway;
-    private boolean isDoubtful;
+    private Duration pause = RETRY_MIN;
+    private boolean isFailing;
+    private boolean mayHaveLostQueues;
     private long brokenNanos;
 
     /** How many messages are to be sent one at a time. */
-    private int suspects;
+    private int toSendSingly;
 
     Publishing(ServerConnection server, Topology topology, Workers workers, Ticker ticker) {
         this.server = server;
@@ -82,7 +82,7 @@ final class Publishing implements AutoCloseable {
      * @throws Unreachable when it was not sent in time, with the reason
      * @throws Unknown when it may be stored
      */
-    void publish(String topic, Publication publication, Duration patience) {
+    void publish(String topic, Publication publication, Duration timeout) {
         synchronized (this) {
             if (closed) {
                 throw new IllegalStateException("the broker is closed");
@@ -92,8 +92,8 @@ final class Publishing implements AutoCloseable {
         }
         worker.start();
         try {
-            if (!publication.isDone(patience)) {
-                throw late(topic, publication, patience);
+            if (!publication.await(timeout)) {
+                throw timedOut(topic, publication, timeout);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -102,12 +102,12 @@ final class Publishing implements AutoCloseable {
         }
     }
 
-    private synchronized ServiceException late(
-            String topic, Publication publication, Duration patience) {
+    private synchronized ServiceException timedOut(
+            String topic, Publication publication, Duration timeout) {
         withdraw(publication);
         var text =
                 "%s: RabbitMQ did not store the message within %d ms: %s"
-                        .formatted(topic, patience.toMillis(), reason);
+                        .formatted(topic, timeout.toMillis(), reason);
         return publication.isSent ? new Unknown(text) : new Unreachable(text);
     }
 
@@ -118,13 +118,13 @@ final class Publishing implements AutoCloseable {
     private void work() throws InterruptedException {
         awaitWork();
         try {
-            takeBack();
+            requeueUnconfirmed();
             var next = next();
             if (next != null) {
                 send(next);
             }
-        } catch (ServiceException away) {
-            failed(away);
+        } catch (ServiceException unreachable) {
+            failed(unreachable);
         } catch (IOException | ShutdownSignalException broken) {
             failed(server.explained(broken));
         }
@@ -141,29 +141,29 @@ final class Publishing implements AutoCloseable {
     }
 
     /** Requeues the unconfirmed messages of a closed channel. */
-    private void takeBack() {
+    private void requeueUnconfirmed() {
         var last = channel;
         if (last == null || last.isOpen()) {
             return;
         }
         channel = null;
-        var why = last.closeReason();
+        var cause = last.closeReason();
         var leftovers = last.leftovers();
-        var isMissing = ServerConnection.replyCode(why) == AMQP.NOT_FOUND;
+        var isMissing = ServerConnection.replyCode(cause) == AMQP.NOT_FOUND;
         var isRefusal =
-                why instanceof ShutdownSignalException signal
+                cause instanceof ShutdownSignalException signal
                         && !signal.isHardError()
                         && !isMissing;
-        isDoubtful = !isRefusal;
+        mayHaveLostQueues = !isRefusal;
         brokenNanos = ticker.nanos() - (isMissing ? RESTART_MIN.toNanos() : 0);
         if (isRefusal && leftovers.size() == 1) {
-            leftovers.getFirst().failed(server.explained(why));
+            leftovers.getFirst().failed(server.explained(cause));
             return;
         }
         synchronized (this) {
             isBlocked = false;
             leftovers.reversed().forEach(waiting::addFirst);
-            suspects = isRefusal ? leftovers.size() : 0;
+            toSendSingly = isRefusal ? leftovers.size() : 0;
         }
     }
 
@@ -185,8 +185,8 @@ final class Publishing implements AutoCloseable {
         } catch (IllegalArgumentException refused) {
             next.failed(refused);
         }
-        if (suspects > 0) {
-            suspects--;
+        if (toSendSingly > 0) {
+            toSendSingly--;
             awaitResult(to);
         }
     }
@@ -211,23 +211,23 @@ final class Publishing implements AutoCloseable {
         settle();
         var opened = new ConfirmedChannel(server.channel(), Publishing::refused, this::wake);
         channel = opened;
-        if (isAway) {
+        if (isFailing) {
             LOG.log(Level.INFO, "messages are published to RabbitMQ at {0} again", server);
         }
-        isAway = false;
-        pause = RETRY;
+        isFailing = false;
+        pause = RETRY_MIN;
         worker.recovered();
         return opened;
     }
 
     private void settle() throws InterruptedException {
-        if (isDoubtful && ticker.nanos() - brokenNanos >= RESTART_MIN.toNanos()) {
+        if (mayHaveLostQueues && ticker.nanos() - brokenNanos >= RESTART_MIN.toNanos()) {
             synchronized (this) {
                 reason = "waiting for subscribers to recreate their queues after an outage";
             }
-            ticker.sleep(SETTLING);
+            ticker.sleep(SETTLE_TIME);
         }
-        isDoubtful = false;
+        mayHaveLostQueues = false;
     }
 
     private static void refused(Publication publication) {
@@ -238,13 +238,13 @@ final class Publishing implements AutoCloseable {
                                 + " is full (x-max-length); other queues may have it"));
     }
 
-    private void failed(ServiceException away) throws InterruptedException {
-        var text = String.valueOf(away.getMessage());
+    private void failed(ServiceException unreachable) throws InterruptedException {
+        var text = String.valueOf(unreachable.getMessage());
         synchronized (this) {
             reason = text;
         }
-        LOG.log(isAway ? Level.DEBUG : Level.WARNING, "no message can be published: {0}", text);
-        isAway = true;
+        LOG.log(isFailing ? Level.DEBUG : Level.WARNING, "no message can be published: {0}", text);
+        isFailing = true;
         worker.hindered(text);
         ticker.sleep(pause);
         var twice = pause.multipliedBy(2);
@@ -252,8 +252,8 @@ final class Publishing implements AutoCloseable {
     }
 
     /** The server reads nothing from publishers while its memory or disk is short. */
-    private void blocked(String why) {
-        var text = "RabbitMQ at %s blocks all publishers: %s".formatted(server, why);
+    private void blocked(String cause) {
+        var text = "RabbitMQ at %s blocks all publishers: %s".formatted(server, cause);
         LOG.log(Level.WARNING, text);
         worker.hindered(text);
         synchronized (this) {

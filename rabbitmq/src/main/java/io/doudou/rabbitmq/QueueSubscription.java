@@ -35,30 +35,30 @@ final class QueueSubscription implements Subscription {
     private static final Logger LOG = System.getLogger(QueueSubscription.class.getName());
 
     /** The prefetch count: the most unacknowledged messages. */
-    private static final int AHEAD_MAX = 256;
+    private static final int PREFETCH_MAX = 256;
 
     /** The divisor of the prefetch count after memory has run out. */
-    private static final int FEWER = 8;
+    private static final int PREFETCH_DIVISOR = 8;
 
     /** The most messages that are acknowledged together. */
-    private static final int BATCH = 64;
+    private static final int ACK_BATCH_MAX = 64;
 
     /**
      * How long acknowledgements are collected while no receiver runs. The server writes each one to
      * disk, which would delay messages.
      */
-    private static final Duration ACKNOWLEDGE = Duration.ofMillis(100);
+    private static final Duration ACK_INTERVAL = Duration.ofMillis(100);
 
     /**
      * How often the queue is rebound to its topic, which is idempotent. Deleting the exchange
      * silently deletes the binding, too.
      */
-    private static final Duration BIND = Duration.ofSeconds(1);
+    private static final Duration REBIND_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     /** How long closing may take after the receiver has been interrupted. */
-    private static final Duration END_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final RabbitmqBroker broker;
     private final String topic;
@@ -72,7 +72,7 @@ final class QueueSubscription implements Subscription {
     private volatile @Nullable Arrivals arrivals;
 
     // Confined to the worker once it has started.
-    private int ahead;
+    private int prefetch;
     private long processedTag;
     private int processed;
     private long acknowledgedNanos;
@@ -82,7 +82,7 @@ final class QueueSubscription implements Subscription {
         this.broker = broker;
         this.topic = topic;
         this.terms = terms;
-        this.ahead = Math.min(terms.waitingMax(), AHEAD_MAX);
+        this.prefetch = Math.min(terms.waitingMax(), PREFETCH_MAX);
         var random = broker.office().random();
         var unique = new UUID(random.nextLong(), random.nextLong()).toString();
         var exchange = broker.topology().exchange();
@@ -98,7 +98,7 @@ final class QueueSubscription implements Subscription {
         this.reception = new Reception(topic, worker, broker.ticker());
     }
 
-    private boolean isOwn() {
+    private boolean hasPrivateQueue() {
         return terms.queue().isEmpty();
     }
 
@@ -109,7 +109,7 @@ final class QueueSubscription implements Subscription {
 
     /** Creates the queue: from now on the server keeps messages for this subscription. */
     void createQueue() throws IOException {
-        broker.topology().createQueue(queue, topic, isOwn());
+        broker.topology().createQueue(queue, topic, hasPrivateQueue());
     }
 
     void start() {
@@ -126,8 +126,8 @@ final class QueueSubscription implements Subscription {
             } finally {
                 Topology.closeQuietly(channel);
             }
-        } catch (ServiceException away) {
-            failed(away);
+        } catch (ServiceException unreachable) {
+            failed(unreachable);
         } catch (IOException | ShutdownSignalException broken) {
             failed(broker.receiving().explained(broken));
         }
@@ -136,56 +136,56 @@ final class QueueSubscription implements Subscription {
         }
     }
 
-    void warn(ServiceException away) {
-        reception.failed(away);
+    void warn(ServiceException unreachable) {
+        reception.failed(unreachable);
     }
 
-    private void failed(ServiceException away) throws InterruptedException {
+    private void failed(ServiceException unreachable) throws InterruptedException {
         if (!closing) {
-            reception.failedAndPause(away);
+            reception.failedAndPause(unreachable);
         }
     }
 
     private void receive(Channel channel) throws IOException, InterruptedException {
-        var here = new Arrivals(channel, topic, broker.budget());
+        var buffer = new Arrivals(channel, topic, broker.budget());
         processed = 0;
-        channel.basicQos(ahead);
-        var consumer = channel.basicConsume(queue, false, here);
-        arrivals = here;
+        channel.basicQos(prefetch);
+        var consumerTag = channel.basicConsume(queue, false, buffer);
+        arrivals = buffer;
         try {
             reception.recovered();
             if (closing) {
-                here.leave();
+                buffer.leave();
             }
-            deliverAll(channel, consumer, here);
+            deliverAll(channel, consumerTag, buffer);
             if (channel.isOpen()) {
                 acknowledge(channel);
             }
         } finally {
             arrivals = null;
-            here.drop();
+            buffer.drop();
         }
     }
 
-    private void deliverAll(Channel channel, String consumer, Arrivals here)
+    private void deliverAll(Channel channel, String consumerTag, Arrivals buffer)
             throws IOException, InterruptedException {
         while (true) {
             bindIfDue(channel);
-            switch (here.poll(processed == 0 ? BIND : ACKNOWLEDGE)) {
+            switch (buffer.poll(processed == 0 ? REBIND_INTERVAL : ACK_INTERVAL)) {
                 case null -> acknowledge(channel);
                 case Arrival.Received(var tag, var message) -> {
-                    if (!isSettled(channel, tag, message)) {
+                    if (!tryDeliver(channel, tag, message)) {
                         return;
                     }
                     acknowledgeIfDue(channel);
                 }
                 case Arrival.Leave() -> {
-                    if (!isOwn()) {
+                    if (!hasPrivateQueue()) {
                         return;
                     }
                     // Prefetched messages arrive before the consumer ends.
                     broker.topology().unbind(queue, topic);
-                    channel.basicCancel(consumer);
+                    channel.basicCancel(consumerTag);
                 }
                 case Arrival.End() -> {
                     if (closing && channel.isOpen()) {
@@ -196,12 +196,12 @@ final class QueueSubscription implements Subscription {
                     return;
                 }
                 case Arrival.Overflow() -> {
-                    ahead = Math.max(1, ahead / FEWER);
+                    prefetch = Math.max(1, prefetch / PREFETCH_DIVISOR);
                     awaitRetry();
                     return;
                 }
             }
-            if (closing && !isOwn()) {
+            if (closing && !hasPrivateQueue()) {
                 return;
             }
         }
@@ -210,7 +210,7 @@ final class QueueSubscription implements Subscription {
     /** If the exchange is gone, this closes the channel, and the next one redeclares everything. */
     private void bindIfDue(Channel channel) throws IOException {
         var now = broker.ticker().nanos();
-        if (!closing && now - boundNanos >= BIND.toNanos()) {
+        if (!closing && now - boundNanos >= REBIND_INTERVAL.toNanos()) {
             boundNanos = now;
             broker.topology().bind(channel, queue, topic);
         }
@@ -219,7 +219,7 @@ final class QueueSubscription implements Subscription {
     /** Pauses, so that a queue that is deleted repeatedly does not overload the server. */
     private void awaitRetry() throws InterruptedException {
         if (!closing) {
-            broker.ticker().sleep(RETRY);
+            broker.ticker().sleep(RETRY_PAUSE);
         }
     }
 
@@ -230,7 +230,7 @@ final class QueueSubscription implements Subscription {
                 next = channel.basicGet(queue, false)) {
             var tag = next.getEnvelope().getDeliveryTag();
             var message = Arrivals.read(topic, next.getProps(), next.getBody());
-            if (!isSettled(channel, tag, message)) {
+            if (!tryDeliver(channel, tag, message)) {
                 return;
             }
             acknowledge(channel);
@@ -238,7 +238,7 @@ final class QueueSubscription implements Subscription {
     }
 
     /** Delivers a message; false when this subscription cannot deliver any more. */
-    private boolean isSettled(Channel channel, long tag, @Nullable Message message)
+    private boolean tryDeliver(Channel channel, long tag, @Nullable Message message)
             throws IOException {
         if (message == null) {
             // The server makes it a dead letter.
@@ -255,8 +255,8 @@ final class QueueSubscription implements Subscription {
     }
 
     private void acknowledgeIfDue(Channel channel) throws IOException {
-        var isLongAgo = broker.ticker().nanos() - acknowledgedNanos >= ACKNOWLEDGE.toNanos();
-        if (isLongAgo || processed >= Math.min(BATCH, (ahead + 1) / 2)) {
+        var isDue = broker.ticker().nanos() - acknowledgedNanos >= ACK_INTERVAL.toNanos();
+        if (isDue || processed >= Math.min(ACK_BATCH_MAX, (prefetch + 1) / 2)) {
             acknowledge(channel);
         }
     }
@@ -281,13 +281,13 @@ final class QueueSubscription implements Subscription {
             return;
         }
         wake();
-        if (!isOwn()) {
+        if (!hasPrivateQueue()) {
             dispatcher.close();
         }
         try {
             if (!worker.join(terms.drain())) {
                 dispatcher.close();
-                if (!worker.join(END_LIMIT)) {
+                if (!worker.join(CLOSE_TIMEOUT)) {
                     worker.close();
                 }
             }
@@ -299,18 +299,18 @@ final class QueueSubscription implements Subscription {
     }
 
     private void wake() {
-        var here = arrivals;
-        if (here != null) {
-            here.leave();
+        var buffer = arrivals;
+        if (buffer != null) {
+            buffer.leave();
         }
     }
 
     private void end() {
         try {
-            if (isOwn()) {
+            if (hasPrivateQueue()) {
                 broker.topology().delete(queue);
             }
-        } catch (IOException | ServiceException | IllegalStateException away) {
+        } catch (IOException | ServiceException | IllegalStateException unreachable) {
             LOG.log(Level.DEBUG, "the queue {0} is deleted later by the server", queue);
         } finally {
             broker.forget(this);

@@ -52,12 +52,12 @@ public final class RabbitmqBroker implements Broker {
      * @param random adds jitter and generates names; must be thread-safe
      */
     public RabbitmqBroker(Settings settings, Ticker ticker, RandomGenerator random) {
-        var general = PluginOptions.BROKER_ADDRESS;
+        var fallbackOption = PluginOptions.BROKER_ADDRESS;
         this.ticker = ticker;
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::hand, ticker, random);
-        this.sending = new ServerConnection(settings, general, "publisher", ticker);
-        this.receiving = new ServerConnection(settings, general, "subscriber", ticker);
+        this.office = new Courier.Office(this::publishNow, ticker, random);
+        this.sending = new ServerConnection(settings, fallbackOption, "publisher", ticker);
+        this.receiving = new ServerConnection(settings, fallbackOption, "subscriber", ticker);
         this.topology = new Topology(receiving, settings);
         this.publishing = new Publishing(sending, new Topology(sending, settings), workers, ticker);
     }
@@ -102,17 +102,17 @@ public final class RabbitmqBroker implements Broker {
     @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
-        hand(topic, message.sentIn(CallScope.current()));
+        publishNow(topic, message.sentIn(CallScope.current()));
     }
 
     /** Publishes a message, also while this broker closes its subscriptions. */
-    void hand(String topic, Message message) {
-        var patience = CallScope.current().remaining(ticker, PUBLISH_WAIT);
+    void publishNow(String topic, Message message) {
+        var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         var properties = MessageEncoding.write(message);
         publishing.publish(
                 topic,
                 new Publication(Names.routingKey(topic), properties, message.body()),
-                patience);
+                timeout);
     }
 
     /**
@@ -141,13 +141,13 @@ public final class RabbitmqBroker implements Broker {
         try {
             subscription.createQueue();
         } catch (IOException failure) {
-            unlessAway(subscription, receiving.explained(failure));
+            throwIfRefusal(subscription, receiving.explained(failure));
         } catch (ServiceException failure) {
-            unlessAway(subscription, failure);
+            throwIfRefusal(subscription, failure);
         }
     }
 
-    private static void unlessAway(QueueSubscription subscription, ServiceException failure) {
+    private static void throwIfRefusal(QueueSubscription subscription, ServiceException failure) {
         if (ServerConnection.isRefusal(failure)) {
             throw failure;
         }

@@ -44,21 +44,21 @@ public final class RabbitmqTransport implements Transport {
     private final LateNodes lateNodes;
     private final BidiStreams streams;
     private final Topology topology;
-    private final Duration patience;
+    private final Duration connectTimeout;
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Workers workers;
     private final AtomicLong calls = new AtomicLong();
 
     /** The prefix of call ids: go-micro servers need ids that are unique across processes. */
-    private final String process;
+    private final String callIdPrefix;
 
-    private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
+    private final Map<String, PendingCall> waiting = new ConcurrentHashMap<>();
     private final Map<String, CallListener> listening = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /** A call without a response yet. */
-    private record Waiting(String address, CompletableFuture<Response> response) {}
+    private record PendingCall(String address, CompletableFuture<Response> response) {}
 
     private record Response(BasicProperties properties, Message message) {}
 
@@ -69,25 +69,27 @@ public final class RabbitmqTransport implements Transport {
      * @param random for unique addresses; must be thread-safe
      */
     public RabbitmqTransport(Settings settings, Ticker ticker, RandomGenerator random) {
-        var general = PluginOptions.TRANSPORT_ADDRESS;
-        this.server = new ServerConnection(settings, general, "transport", ticker);
+        var fallbackOption = PluginOptions.TRANSPORT_ADDRESS;
+        this.server = new ServerConnection(settings, fallbackOption, "transport", ticker);
         this.topology = new Topology(server, settings);
-        this.patience = settings.get(RabbitmqOptions.CONNECT_TIMEOUT);
+        this.connectTimeout = settings.get(RabbitmqOptions.CONNECT_TIMEOUT);
         this.ticker = ticker;
         this.random = random;
-        this.process = Long.toHexString(random.nextLong()) + ".";
+        this.callIdPrefix = Long.toHexString(random.nextLong()) + ".";
         this.workers = new Workers(ticker);
         this.streams = new BidiStreams(this::connection, workers, ticker);
         this.connection =
-                new TransportConnection(server, nameless(), new Arrived(), workers, ticker);
-        this.lateNodes = new LateNodes(() -> connection.isBackFor(LateNodes.RETURN_MAX), ticker);
+                new TransportConnection(
+                        server, randomAddress(), new InboxListener(), workers, ticker);
+        this.lateNodes =
+                new LateNodes(() -> connection.isRestoredWithin(LateNodes.RETURN_MAX), ticker);
     }
 
     private TransportConnection connection() {
         return connection;
     }
 
-    private String nameless() {
+    private String randomAddress() {
         return "doudou." + new UUID(random.nextLong(), random.nextLong());
     }
 
@@ -99,8 +101,8 @@ public final class RabbitmqTransport implements Transport {
     @Override
     public Arrivals listen(String address, Answerer answerer) {
         requireOpen();
-        var name = address.isEmpty() ? nameless() : address;
-        connection.await(patience);
+        var name = address.isEmpty() ? randomAddress() : address;
+        connection.await(connectTimeout);
         var listener =
                 new CallListener(
                         server,
@@ -132,28 +134,33 @@ public final class RabbitmqTransport implements Transport {
      */
     @Override
     public Message call(String address, Message request, Duration limit) {
-        return ask(TransportMessages.CALL, address, "", request.with("Connection", "close"), limit)
+        return request(
+                        TransportMessages.CALL,
+                        address,
+                        "",
+                        request.with("Connection", "close"),
+                        limit)
                 .message();
     }
 
-    private Response ask(
+    private Response request(
             String type, String address, String stream, Message request, Duration limit) {
-        return lateNodes.call(limit, left -> askOnce(type, address, stream, request, left));
+        return lateNodes.call(limit, left -> requestOnce(type, address, stream, request, left));
     }
 
-    private Response askOnce(
+    private Response requestOnce(
             String type, String address, String stream, Message request, Duration limit) {
         requireOpen();
-        connection.await(limit.compareTo(patience) < 0 ? limit : patience);
-        var id = process + calls.incrementAndGet();
+        connection.await(limit.compareTo(connectTimeout) < 0 ? limit : connectTimeout);
+        var id = callIdPrefix + calls.incrementAndGet();
         var response = new CompletableFuture<Response>();
         var properties =
                 TransportMessages.properties(type, id, stream, connection.inbox(), request);
-        waiting.put(id, new Waiting(address, response));
+        waiting.put(id, new PendingCall(address, response));
         try {
             connection.send(
                     new TransportConnection.Outgoing(
-                            address, TransportMessages.within(limit, properties), request.body()));
+                            address, TransportMessages.withTtl(limit, properties), request.body()));
             return checked(address, response.get(limit.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException late) {
             throw new Unknown(address + ": no response within " + Durations.format(limit), late);
@@ -188,15 +195,16 @@ public final class RabbitmqTransport implements Transport {
     @Override
     public Conversation open(String address, Message opening, Duration limit) {
         requireOpen();
-        var here = streams.begin("the bidirectional stream with " + address, () -> {});
+        var stream = streams.begin("the bidirectional stream with " + address, () -> {});
         try {
             var opened =
-                    ask(TransportMessages.OPEN, address, here.id(), opening, limit).properties();
-            here.setPeer(
+                    request(TransportMessages.OPEN, address, stream.id(), opening, limit)
+                            .properties();
+            stream.setPeer(
                     String.valueOf(opened.getReplyTo()), String.valueOf(opened.getMessageId()));
-            return here.talk();
+            return stream.talk();
         } catch (RuntimeException unopened) {
-            here.closed();
+            stream.closed();
             throw unopened;
         }
     }
@@ -220,8 +228,8 @@ public final class RabbitmqTransport implements Transport {
         server.close();
     }
 
-    private void fail(Unknown why) {
-        waiting.values().forEach(each -> each.response.completeExceptionally(why));
+    private void fail(Unknown cause) {
+        waiting.values().forEach(each -> each.response.completeExceptionally(cause));
     }
 
     private void requireOpen() {
@@ -231,7 +239,7 @@ public final class RabbitmqTransport implements Transport {
     }
 
     /** Routes incoming messages to their calls and streams. */
-    private final class Arrived implements TransportConnection.User {
+    private final class InboxListener implements TransportConnection.Listener {
 
         @Override
         public void arrived(BasicProperties properties, byte[] body) {
@@ -275,14 +283,14 @@ public final class RabbitmqTransport implements Transport {
         }
 
         @Override
-        public void unsent(BasicProperties properties, ServiceException why) {
+        public void unsent(BasicProperties properties, ServiceException cause) {
             if (isFrame(properties)) {
-                streams.lost(properties, String.valueOf(why.getMessage()));
+                streams.lost(properties, String.valueOf(cause.getMessage()));
                 return;
             }
             var call = waiting.get(String.valueOf(properties.getCorrelationId()));
             if (call != null && isRequest(properties)) {
-                call.response.completeExceptionally(why);
+                call.response.completeExceptionally(cause);
             }
         }
 

@@ -30,8 +30,8 @@ record ServerAddress(
     /** The valid address formats, for error messages. */
     static final String RULE = "a host, host:port or amqp://user:password@host:port/vhost";
 
-    private static final int USUAL_PORT = 5672;
-    private static final int USUAL_ENCRYPTED_PORT = 5671;
+    private static final int DEFAULT_PORT = 5672;
+    private static final int DEFAULT_TLS_PORT = 5671;
     private static final int PORT_MAX = 65535;
 
     private static final Pattern FORM =
@@ -70,7 +70,7 @@ record ServerAddress(
         var port = text(found, "port");
         var number =
                 port.isEmpty()
-                        ? isEncrypted ? USUAL_ENCRYPTED_PORT : USUAL_PORT
+                        ? isEncrypted ? DEFAULT_TLS_PORT : DEFAULT_PORT
                         : Integer.parseInt(port);
         if (number > PORT_MAX) {
             throw wrong(text);

@@ -40,20 +40,20 @@ final class ServerConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ServerConnection.class.getName());
 
     /** How long a failure is cached: callers get it without a new connection attempt. */
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration FAILURE_CACHE_TIME = Duration.ofMillis(250);
 
     /** The heartbeat interval; a server that is silent for twice as long counts as down. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     /** How long the server may take for one request, such as creating a queue. */
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<ServerAddress> servers;
     private final ConnectionFactory factory;
     private final String name;
-    private final Duration patience;
+    private final Duration connectTimeout;
     private final Ticker ticker;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -67,13 +67,15 @@ final class ServerConnection implements AutoCloseable {
     /**
      * Creates a connection that is not open yet.
      *
-     * @param general the option with the addresses when {@code GDD_RABBITMQ_ADDRESS} is not set
+     * @param fallbackOption the option with the addresses when {@code GDD_RABBITMQ_ADDRESS} is not
+     *     set
      * @param purpose shown by the server's tools
      * @throws IllegalArgumentException when a setting is wrong
      */
-    ServerConnection(Settings settings, Option<String> general, String purpose, Ticker ticker) {
-        this.servers = ServerAddress.list(settings.get(RabbitmqOptions.ADDRESS, general));
-        this.patience = settings.get(RabbitmqOptions.CONNECT_TIMEOUT);
+    ServerConnection(
+            Settings settings, Option<String> fallbackOption, String purpose, Ticker ticker) {
+        this.servers = ServerAddress.list(settings.get(RabbitmqOptions.ADDRESS, fallbackOption));
+        this.connectTimeout = settings.get(RabbitmqOptions.CONNECT_TIMEOUT);
         this.name = "doudou-" + purpose;
         this.ticker = ticker;
         this.factory = factory(settings, servers.getFirst());
@@ -87,11 +89,11 @@ final class ServerConnection implements AutoCloseable {
         made.setVirtualHost(first.virtualHost());
         made.setAutomaticRecoveryEnabled(false);
         made.setTopologyRecoveryEnabled(false);
-        made.setConnectionTimeout(Math.toIntExact(patience.toMillis()));
-        made.setHandshakeTimeout(Math.toIntExact(patience.toMillis()));
-        made.setShutdownTimeout(Math.toIntExact(CLOSE_LIMIT.toMillis()));
+        made.setConnectionTimeout(Math.toIntExact(connectTimeout.toMillis()));
+        made.setHandshakeTimeout(Math.toIntExact(connectTimeout.toMillis()));
+        made.setShutdownTimeout(Math.toIntExact(CLOSE_TIMEOUT.toMillis()));
         made.setRequestedHeartbeat(Math.toIntExact(HEARTBEAT.toSeconds()));
-        made.setChannelRpcTimeout(Math.toIntExact(REQUEST_LIMIT.toMillis()));
+        made.setChannelRpcTimeout(Math.toIntExact(REQUEST_TIMEOUT.toMillis()));
         made.setExceptionHandler(quiet());
         made.setThreadFactory(task -> Thread.ofPlatform().daemon().name(name, 0).unstarted(task));
         if (isEncrypted(settings)) {
@@ -140,7 +142,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     private Connection connect() {
-        if (failure != null && ticker.nanos() - failedNanos < RETRY.toNanos()) {
+        if (failure != null && ticker.nanos() - failedNanos < FAILURE_CACHE_TIME.toNanos()) {
             throw new Unreachable(String.valueOf(failure.getMessage()), failure);
         }
         try {
@@ -149,8 +151,8 @@ final class ServerConnection implements AutoCloseable {
             open = made;
             failure = null;
             return made;
-        } catch (IOException | TimeoutException | ShutdownSignalException away) {
-            failure = explained(away);
+        } catch (IOException | TimeoutException | ShutdownSignalException unreachable) {
+            failure = explained(unreachable);
             failedNanos = ticker.nanos();
             throw failure;
         }
@@ -264,7 +266,7 @@ final class ServerConnection implements AutoCloseable {
             lock.unlock();
         }
         if (last != null) {
-            last.abort(Math.toIntExact(CLOSE_LIMIT.toMillis()));
+            last.abort(Math.toIntExact(CLOSE_TIMEOUT.toMillis()));
         }
     }
 

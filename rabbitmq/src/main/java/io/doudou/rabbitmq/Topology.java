@@ -33,7 +33,7 @@ final class Topology {
      * href="https://www.rabbitmq.com/docs/quorum-queues#poison-message-handling">dead letter</a>:
      * it probably crashes its receivers. RabbitMQ 4 has the same limit by default.
      */
-    static final int RETURNS_MAX = 20;
+    static final int DELIVERY_LIMIT = 20;
 
     /** How long a subscription without a queue may be disconnected and miss nothing. */
     private static final Duration ABSENCE_MAX = Duration.ofMinutes(5);
@@ -68,11 +68,11 @@ final class Topology {
     /**
      * Creates the queue of a subscription unless it is there, and binds it to its topic.
      *
-     * @param isOwn whether the queue is private to one subscription
+     * @param isPrivate whether the queue is private to one subscription
      */
-    void createQueue(String queue, String topic, boolean isOwn) throws IOException {
+    void createQueue(String queue, String topic, boolean isPrivate) throws IOException {
         createExchange();
-        var arguments = arguments(topic, isOwn ? ABSENCE_MAX : unusedMax);
+        var arguments = arguments(topic, isPrivate ? ABSENCE_MAX : unusedMax);
         create(
                 "queue " + queue,
                 channel -> channel.queueDeclare(queue, true, false, false, arguments),
@@ -118,7 +118,7 @@ final class Topology {
         arguments.put("x-max-length", messagesMax);
         arguments.put("x-overflow", "reject-publish");
         arguments.put("x-expires", unused.toMillis());
-        arguments.put("x-delivery-limit", RETURNS_MAX);
+        arguments.put("x-delivery-limit", DELIVERY_LIMIT);
         if (!DeadLetter.isTopic(topic)) {
             arguments.put("x-dead-letter-exchange", exchange);
             arguments.put("x-dead-letter-routing-key", Names.routingKey(DeadLetter.topic(topic)));
@@ -126,7 +126,8 @@ final class Topology {
         return arguments;
     }
 
-    private void create(String what, Request declare, Request look) throws IOException {
+    private void create(String resource, Request declare, Request declarePassive)
+            throws IOException {
         try {
             request(declare);
         } catch (IOException refused) {
@@ -135,15 +136,15 @@ final class Topology {
                 throw refused;
             }
             try {
-                request(look);
+                request(declarePassive);
             } catch (IOException absent) {
                 throw refused;
             }
-            if (code == AMQP.PRECONDITION_FAILED && logged.add(what)) {
+            if (code == AMQP.PRECONDITION_FAILED && logged.add(resource)) {
                 LOG.log(
                         Level.INFO,
                         "the {0} was created with other properties, and is used as it is: {1}",
-                        what,
+                        resource,
                         refused.getCause() == null ? refused : refused.getCause().getMessage());
             }
         }

@@ -32,11 +32,11 @@ final class TransportConnection implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(TransportConnection.class.getName());
 
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     private final ServerConnection server;
     private final String inbox;
-    private final User user;
+    private final Listener listener;
     private final Ticker ticker;
     private final Worker connecting;
     private final Worker writing;
@@ -54,7 +54,7 @@ final class TransportConnection implements AutoCloseable {
     record Outgoing(String to, BasicProperties properties, byte[] body) {}
 
     /** Callbacks for the events of the connection. They must not block. */
-    interface User {
+    interface Listener {
 
         /** A response, or a frame of a stream. */
         void arrived(BasicProperties properties, byte[] body);
@@ -63,17 +63,21 @@ final class TransportConnection implements AutoCloseable {
         void returned(BasicProperties properties);
 
         /** A message cannot be sent. */
-        void unsent(BasicProperties properties, ServiceException why);
+        void unsent(BasicProperties properties, ServiceException reason);
 
         /** The connection broke: messages may be lost in both directions. */
         void broken();
     }
 
     TransportConnection(
-            ServerConnection server, String inbox, User user, Workers workers, Ticker ticker) {
+            ServerConnection server,
+            String inbox,
+            Listener listener,
+            Workers workers,
+            Ticker ticker) {
         this.server = server;
         this.inbox = inbox;
-        this.user = user;
+        this.listener = listener;
         this.ticker = ticker;
         this.connecting = workers.create("rabbitmq-transport", this::connect);
         this.writing = workers.create("rabbitmq-transport-writer", this::write);
@@ -92,20 +96,20 @@ final class TransportConnection implements AutoCloseable {
             var opened = open();
             awaitEnd(opened);
             failed("the connection broke, and it is not back yet");
-            user.broken();
-        } catch (ServiceException away) {
-            failed(String.valueOf(away.getMessage()));
-            ticker.sleep(RETRY);
+            listener.broken();
+        } catch (ServiceException unreachable) {
+            failed(String.valueOf(unreachable.getMessage()));
+            ticker.sleep(RETRY_PAUSE);
         } catch (IOException | ShutdownSignalException broken) {
             failed(String.valueOf(server.explained(broken).getMessage()));
-            ticker.sleep(RETRY);
+            ticker.sleep(RETRY_PAUSE);
         }
     }
 
     private Channel open() throws IOException {
         server.connection().addBlockedListener(this::blocked, () -> blocked(""));
         var opened = server.channel();
-        opened.addReturnListener(back -> user.returned(back.getProperties()));
+        opened.addReturnListener(back -> listener.returned(back.getProperties()));
         opened.addShutdownListener(_ -> wake());
         opened.queueDeclare(inbox, false, true, true, null);
         opened.basicConsume(
@@ -118,7 +122,7 @@ final class TransportConnection implements AutoCloseable {
                             Envelope envelope,
                             BasicProperties properties,
                             byte[] body) {
-                        user.arrived(properties, body);
+                        listener.arrived(properties, body);
                     }
                 });
         synchronized (this) {
@@ -142,17 +146,17 @@ final class TransportConnection implements AutoCloseable {
         notifyAll();
     }
 
-    private synchronized void failed(String why) {
-        if (!closed && !why.equals(failure)) {
-            LOG.log(Level.WARNING, "no calls over RabbitMQ for now: {0}", why);
+    private synchronized void failed(String reason) {
+        if (!closed && !reason.equals(failure)) {
+            LOG.log(Level.WARNING, "no calls over RabbitMQ for now: {0}", reason);
         }
-        failure = why;
+        failure = reason;
         channel = null;
-        connecting.hindered(why);
+        connecting.hindered(reason);
     }
 
-    private synchronized void blocked(String why) {
-        blocked = why;
+    private synchronized void blocked(String reason) {
+        blocked = reason;
     }
 
     /**
@@ -160,8 +164,8 @@ final class TransportConnection implements AutoCloseable {
      *
      * @throws Unreachable when there is none in time, with the reason
      */
-    synchronized void await(Duration patience) {
-        var end = ticker.nanos() + patience.toNanos();
+    synchronized void await(Duration timeout) {
+        var end = ticker.nanos() + timeout.toNanos();
         while (channel == null || !channel.isOpen()) {
             var left = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
             if (closed) {
@@ -183,11 +187,11 @@ final class TransportConnection implements AutoCloseable {
     }
 
     /** Whether the connection was restored within the given time. */
-    synchronized boolean isBackFor(Duration atMost) {
+    synchronized boolean isRestoredWithin(Duration maxDuration) {
         return !closed
                 && channel != null
                 && connections > 1
-                && ticker.nanos() - openedNanos < atMost.toNanos();
+                && ticker.nanos() - openedNanos < maxDuration.toNanos();
     }
 
     /** Queues a message for sending; does not block. */
@@ -207,7 +211,7 @@ final class TransportConnection implements AutoCloseable {
             }
             to.basicPublish("", next.to(), true, next.properties(), next.body());
         } catch (ServiceException | IllegalArgumentException | ShutdownSignalException unsent) {
-            user.unsent(next.properties(), server.explained(unsent));
+            listener.unsent(next.properties(), server.explained(unsent));
         } catch (IOException broken) {
             // The callback broken() reports this.
             LOG.log(Level.DEBUG, "a message was not written", broken);

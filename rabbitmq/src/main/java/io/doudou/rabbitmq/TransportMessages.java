@@ -50,13 +50,13 @@ final class TransportMessages {
      * Adds a <a href="https://www.rabbitmq.com/docs/ttl#per-message-ttl-in-publishers">TTL</a>, so
      * that the server drops a message that no listener has taken in time.
      */
-    static BasicProperties within(Duration limit, BasicProperties properties) {
+    static BasicProperties withTtl(Duration limit, BasicProperties properties) {
         return properties.builder().expiration("" + Math.max(1, limit.toMillis())).build();
     }
 
     /** The properties of an error, with the reason in the header that go-micro reads. */
-    static BasicProperties because(String type, String id, String why) {
-        var clean = Message.clean(why);
+    static BasicProperties errorProperties(String type, String id, String detail) {
+        var clean = Message.clean(detail);
         var reason = clean.substring(0, Math.min(clean.length(), 1000));
         var message = Message.of("").with("Reason", reason).with("Micro-Error", reason);
         return properties(type, id, "", "", message);
@@ -67,9 +67,9 @@ final class TransportMessages {
         return message.header("Reason").orElse("no reason");
     }
 
-    static String type(Said said) {
+    static String type(Said frame) {
         return FRAME
-                + switch (said) {
+                + switch (frame) {
                     case Said.Item(var number, _) -> "item " + number;
                     case Said.Taken(var count) -> "taken " + count;
                     case Said.End(var count) -> "end " + count;
@@ -80,8 +80,8 @@ final class TransportMessages {
                 };
     }
 
-    static Message message(Said said) {
-        return switch (said) {
+    static Message message(Said frame) {
+        return switch (frame) {
             case Said.Item(_, var message) -> message;
             case Said.Failed(var reason) ->
                     Message.of(reason.substring(0, Math.min(reason.length(), 1000)));

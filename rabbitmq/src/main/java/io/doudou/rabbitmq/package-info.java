@@ -3,7 +3,7 @@
  * queues.
  *
  * <p>{@code ServerConnection} opens connections and explains their failures. {@code Names} and
- * {@code MessageEncoding} map topics and messages to RabbitMQ. Sees the contracts of {@code core}
+ * {@code MessageEncoding} map topics and messages to RabbitMQ. Uses the contracts of {@code core}
  * and the library of RabbitMQ, which no public signature shows. Begin with {@link
  * io.doudou.rabbitmq.RabbitmqBroker}.
  */

@@ -97,7 +97,7 @@ final class RabbitmqServer {
      *
      * @throws org.opentest4j.TestAbortedException when the program is missing
      */
-    static RabbitmqServer ofItsOwn() {
+    static RabbitmqServer dedicated() {
         PROGRAM.require();
         return create();
     }
@@ -125,16 +125,16 @@ final class RabbitmqServer {
     }
 
     private List<String> command(String... tool) {
-        var words = new ArrayList<>(List.of("../dev/rabbitmq", process.folder().toString()));
-        words.addAll(List.of("" + port, "" + nodePort, "" + mapperPort));
-        words.addAll(List.of(tool));
-        return words;
+        var arguments = new ArrayList<>(List.of("../dev/rabbitmq", process.folder().toString()));
+        arguments.addAll(List.of("" + port, "" + nodePort, "" + mapperPort));
+        arguments.addAll(List.of(tool));
+        return arguments;
     }
 
     /** Runs a command of {@code rabbitmqctl}, which takes about a second. */
-    void control(String... words) throws IOException, InterruptedException {
+    void control(String... arguments) throws IOException, InterruptedException {
         var command = command("rabbitmqctl");
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         process.run(command);
     }
 
@@ -179,7 +179,7 @@ final class RabbitmqServer {
     }
 
     /** Kills the server and deletes its data, as in a pod without a volume. */
-    void lose() {
+    void killAndWipe() {
         kill();
         process.delete("data");
     }

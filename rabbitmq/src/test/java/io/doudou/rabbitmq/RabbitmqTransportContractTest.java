@@ -28,19 +28,19 @@ class RabbitmqTransportContractTest extends TransportContract {
     /** Calls of go-micro's programs and events go through the same exchange. */
     @Test
     void anEventWhoseTopicIsTheAddressOfANodeIsNoCall() {
-        var heard = new CopyOnWriteArrayList<String>();
+        var received = new CopyOnWriteArrayList<String>();
         try (var broker = new RabbitmqBroker(settings, Ticker.system(), new Random());
                 var transport = open();
                 var node =
                         transport.listen(
                                 "orders",
                                 request -> {
-                                    heard.add(request.text());
+                                    received.add(request.text());
                                     return request;
                                 })) {
             broker.publish("orders", Message.of("event"));
             transport.call(node.address(), Message.of("call"), Duration.ofSeconds(30));
-            assertThat(heard).isEqualTo(List.of("call"));
+            assertThat(received).isEqualTo(List.of("call"));
         }
     }
 }

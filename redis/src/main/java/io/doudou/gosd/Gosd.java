@@ -37,7 +37,7 @@ public final class Gosd implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Gosd.class.getName());
 
     /** How often a look-up reads the list again while it waits for a service. */
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final Ticker ticker;
     private final Duration refresh;
@@ -57,7 +57,7 @@ public final class Gosd implements AutoCloseable {
     private boolean isStale;
     private long readNanos;
     private long failures;
-    private boolean isRefreshed;
+    private boolean isRefreshStarted;
     private @Nullable Thread hook;
 
     /**
@@ -99,8 +99,8 @@ public final class Gosd implements AutoCloseable {
             driver = chosen;
             if (chosen instanceof LiveDriver live) {
                 live.whenChanged(this::changed);
-            } else if (!isRefreshed) {
-                isRefreshed = true;
+            } else if (!isRefreshStarted) {
+                isRefreshStarted = true;
                 workers.create("gosd-refresh", this::refresh).start();
             }
         }
@@ -118,7 +118,7 @@ public final class Gosd implements AutoCloseable {
         var from = driver();
         for (int i = 0; i < refreshAmount; i++) {
             try {
-                take(from.get());
+                update(from.get());
                 return;
             } catch (Cancelled stopped) {
                 throw stopped;
@@ -147,7 +147,7 @@ public final class Gosd implements AutoCloseable {
             get();
             next = nextRoute(baseName);
             if (next.isEmpty()) {
-                awaitChange(Math.clamp(end - ticker.nanos(), 0, LOOK.toNanos()));
+                awaitChange(Math.clamp(end - ticker.nanos(), 0, POLL_INTERVAL.toNanos()));
                 next = nextRoute(baseName);
             }
         }
@@ -156,7 +156,7 @@ public final class Gosd implements AutoCloseable {
 
     /** The next known URL of a service, without waiting. */
     public Optional<String> nextRoute(String baseName) {
-        return routes.next(baseName, quarantine::holds);
+        return routes.next(baseName, quarantine::contains);
     }
 
     /**
@@ -284,7 +284,7 @@ public final class Gosd implements AutoCloseable {
         return all;
     }
 
-    private void take(Map<String, String> read) {
+    private void update(Map<String, String> read) {
         boolean isChanged;
         synchronized (this) {
             // Most of the time nothing has changed.
@@ -307,7 +307,7 @@ public final class Gosd implements AutoCloseable {
     /** Copies the list after the driver has refreshed it. */
     private void changed() {
         if (driver() instanceof LiveDriver live) {
-            take(live.known());
+            update(live.known());
         }
     }
 
@@ -376,8 +376,8 @@ public final class Gosd implements AutoCloseable {
                 LOG.log(Level.INFO, "Finishing service: {0}", unique);
                 last.delete(unique);
             }
-        } catch (ServiceException away) {
-            LOG.log(Level.WARNING, "could not deregister a service: {0}", away.getMessage());
+        } catch (ServiceException unreachable) {
+            LOG.log(Level.WARNING, "could not deregister a service: {0}", unreachable.getMessage());
         }
         if (last instanceof LiveDriver live) {
             live.close();

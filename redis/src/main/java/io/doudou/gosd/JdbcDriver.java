@@ -54,7 +54,7 @@ public final class JdbcDriver implements Driver {
                     for (int i = 0; i < NAMES_MAX; i++) {
                         var time = LocalDateTime.ofInstant(ticker.now(), ZoneId.systemDefault());
                         var unique = UniqueName.of(name, time);
-                        if (isAdded(connection, unique, url)) {
+                        if (tryInsert(connection, unique, url)) {
                             return unique;
                         }
                     }
@@ -62,7 +62,7 @@ public final class JdbcDriver implements Driver {
                 });
     }
 
-    private static boolean isAdded(Connection connection, String unique, String url)
+    private static boolean tryInsert(Connection connection, String unique, String url)
             throws SQLException {
         var sql =
                 "insert into gosd (name, url) select ?, ?"

@@ -31,7 +31,7 @@ final class Prober {
     private static final int PROBES = 3;
 
     private static final int PORT_MAX = 65_535;
-    private static final Duration CONNECT = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final EntryList entries;
     private final LiveList list;
@@ -73,15 +73,15 @@ final class Prober {
             } else {
                 failed.clear();
             }
-        } catch (ServiceException | Refusal away) {
+        } catch (ServiceException | Refusal failure) {
             failed.clear();
-            LOG.log(Level.DEBUG, "probing for unreachable entries failed", away);
+            LOG.log(Level.DEBUG, "probing for unreachable entries failed", failure);
         }
     }
 
     private void probe(Entry entry) {
-        var place = place(entry.url());
-        if (place.isEmpty() || Reach.of(place.get(), CONNECT) == Reach.REACHED) {
+        var address = hostAndPort(entry.url());
+        if (address.isEmpty() || Reach.of(address.get(), CONNECT_TIMEOUT) == Reach.REACHED) {
             failed.remove(entry.field());
         } else if (failed.merge(entry.field(), 1, Integer::sum) == PROBES) {
             // Once only: it may still be in the list that was read last.
@@ -95,13 +95,13 @@ final class Prober {
     }
 
     /** Host and port; empty when one is missing or invalid, as for a client-only program. */
-    private static Optional<String> place(String url) {
+    private static Optional<String> hostAndPort(String url) {
         try {
             var uri = new URI(url);
             return uri.getHost() == null || uri.getPort() < 1 || uri.getPort() > PORT_MAX
                     ? Optional.empty()
                     : Optional.of(uri.getHost() + ":" + uri.getPort());
-        } catch (URISyntaxException odd) {
+        } catch (URISyntaxException invalid) {
             return Optional.empty();
         }
     }

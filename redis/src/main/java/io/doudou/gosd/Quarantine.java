@@ -33,7 +33,7 @@ final class Quarantine {
         failed.remove(url);
     }
 
-    boolean holds(String url) {
+    boolean contains(String url) {
         if (failed.isEmpty()) {
             return false;
         }
@@ -49,7 +49,7 @@ final class Quarantine {
     }
 
     int size() {
-        return (int) failed.keySet().stream().filter(this::holds).count();
+        return (int) failed.keySet().stream().filter(this::contains).count();
     }
 
     private record Failed(int count, long nanos) {}

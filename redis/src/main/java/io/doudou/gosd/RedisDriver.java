@@ -5,9 +5,9 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.list.Entry;
 import io.doudou.redis.list.EntryList;
+import io.doudou.redis.list.ListTiming;
 import io.doudou.redis.list.Listing;
 import io.doudou.redis.list.LiveList;
-import io.doudou.redis.list.Pace;
 import io.doudou.redis.list.UniqueName;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.wire.Redis;
@@ -50,21 +50,21 @@ public final class RedisDriver implements LiveDriver {
      * @param random adds jitter, so that processes do not all act at the same moment
      */
     public RedisDriver(Settings settings, Ticker ticker, RandomGenerator random) {
-        var pace = Pace.of(settings);
+        var timing = ListTiming.of(settings);
         var server = Server.of(settings, PluginOptions.REGISTRY_ADDRESS);
         var redis = new Redis(server, ticker);
         this.ticker = ticker;
-        this.entries = new EntryList(redis, settings.get(RedisOptions.KEY), pace.ttl());
-        this.list = new LiveList(entries, pace, ticker, random, this::tell);
+        this.entries = new EntryList(redis, settings.get(RedisOptions.KEY), timing.ttl());
+        this.list = new LiveList(entries, timing, ticker, random, this::notifyListeners);
         var after = settings.get(GosdOptions.REMOVE_AFTER);
         var name = Long.toHexString(random.nextLong());
         this.workers = new Workers(ticker);
-        if (after.isPositive() && pace.lease().isPresent()) {
+        if (after.isPositive() && timing.lease().isPresent()) {
             new Prober(entries, list, after, name, ticker).start(workers);
         }
     }
 
-    private void tell(Listing next) {
+    private void notifyListeners(Listing next) {
         if (next.isRead()) {
             listeners.forEach(Runnable::run);
         }

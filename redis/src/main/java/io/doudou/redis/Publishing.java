@@ -35,9 +35,10 @@ final class Publishing {
     /**
      * A queued message and its result.
      *
-     * @param full the name of the consumer group that is full; empty when the message was stored
+     * @param fullGroup the name of the consumer group that is full; empty when the message was
+     *     stored
      */
-    private record Publication(NewMessage message, CompletableFuture<String> full) {}
+    private record Publication(NewMessage message, CompletableFuture<String> fullGroup) {}
 
     /**
      * Stores a message, unless a consumer group is full.
@@ -48,11 +49,11 @@ final class Publishing {
      */
     String publish(TopicStream stream, NewMessage message, Duration timeout) {
         var own = new Publication(message, new CompletableFuture<>());
-        if (!isFirst(stream, own)) {
+        if (!claimOrEnqueue(stream, own)) {
             return result(stream, own, timeout);
         }
         try {
-            return stream.publish(List.of(message)).full();
+            return stream.publish(List.of(message)).fullGroup();
         } finally {
             var next = next(stream);
             if (!next.isEmpty()) {
@@ -64,7 +65,7 @@ final class Publishing {
     }
 
     /** Whether no request is running; otherwise the message waits for the next one. */
-    private synchronized boolean isFirst(TopicStream stream, Publication own) {
+    private synchronized boolean claimOrEnqueue(TopicStream stream, Publication own) {
         var queue = waiting.get(stream.stream());
         if (queue == null) {
             waiting.put(stream.stream(), new ArrayDeque<>());
@@ -91,13 +92,13 @@ final class Publishing {
     private String awaited(TopicStream stream, Publication own, Duration timeout)
             throws InterruptedException, ExecutionException {
         try {
-            return own.full.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return own.fullGroup.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
             if (withdraw(stream, own)) {
                 throw new Unreachable("Redis is too slow for " + stream.stream(), late);
             }
             // The request in flight has its own timeout.
-            return own.full.get();
+            return own.fullGroup.get();
         }
     }
 
@@ -134,11 +135,11 @@ final class Publishing {
         try {
             var stored = stream.publish(batch.stream().map(Publication::message).toList());
             for (int i = 0; i < batch.size(); i++) {
-                batch.get(i).full.complete(i < stored.count() ? "" : stored.full());
+                batch.get(i).fullGroup.complete(i < stored.count() ? "" : stored.fullGroup());
             }
         } catch (Throwable failure) {
             // Errors, too: otherwise the publishers would wait for ever.
-            batch.forEach(each -> each.full.completeExceptionally(failure));
+            batch.forEach(each -> each.fullGroup.completeExceptionally(failure));
         }
     }
 }

@@ -36,8 +36,8 @@ public final class RedisBroker implements Broker {
     /** How long a publisher waits while a consumer group is full. */
     static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
 
-    private static final Duration LOOK_MIN = Duration.ofMillis(2);
-    private static final Duration LOOK_MAX = Duration.ofMillis(100);
+    private static final Duration RETRY_MIN = Duration.ofMillis(2);
+    private static final Duration RETRY_MAX = Duration.ofMillis(100);
 
     private final Redis redis;
     private final Ticker ticker;
@@ -63,7 +63,7 @@ public final class RedisBroker implements Broker {
         this.isRequired = settings.get(RedisOptions.REQUIRED);
         this.takeover = settings.get(RedisOptions.TAKEOVER);
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::hand, ticker, random);
+        this.office = new Courier.Office(this::publishNow, ticker, random);
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
     }
 
@@ -102,23 +102,23 @@ public final class RedisBroker implements Broker {
     @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
-        hand(topic, message.sentIn(CallScope.current()));
+        publishNow(topic, message.sentIn(CallScope.current()));
     }
 
     /** Publishes a message; retries while a group is full, at most until the call's deadline. */
-    void hand(String topic, Message message) {
+    void publishNow(String topic, Message message) {
         var stream = stream(topic);
-        var entry = new NewMessage(MessageFields.header(message), message.body());
+        var entry = new NewMessage(MessageHeaders.header(message), message.body());
         var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         long end = ticker.nanos() + timeout.toNanos();
-        var pause = LOOK_MIN;
-        for (var full = put(stream, entry, timeout); !full.isEmpty(); ) {
+        var pause = RETRY_MIN;
+        for (var fullGroup = put(stream, entry, timeout); !fullGroup.isEmpty(); ) {
             if (ticker.nanos() - end >= 0) {
-                throw groupFull(topic, full);
+                throw groupFull(topic, fullGroup);
             }
             pause(topic, pause);
-            pause = pause.compareTo(LOOK_MAX) < 0 ? pause.multipliedBy(2) : LOOK_MAX;
-            full = put(stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
+            pause = pause.compareTo(RETRY_MAX) < 0 ? pause.multipliedBy(2) : RETRY_MAX;
+            fullGroup = put(stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
         }
     }
 
@@ -168,11 +168,11 @@ public final class RedisBroker implements Broker {
             subscription.join();
         } catch (Refusal refusal) {
             throw new Unreachable(String.valueOf(refusal.getMessage()), refusal);
-        } catch (ServiceException away) {
-            if (isRequired || away instanceof Cancelled) {
-                throw away;
+        } catch (ServiceException unreachable) {
+            if (isRequired || unreachable instanceof Cancelled) {
+                throw unreachable;
             }
-            subscription.warn(away);
+            subscription.warn(unreachable);
         }
     }
 

@@ -8,8 +8,8 @@ import io.doudou.plugin.OwnAddress;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.list.Entry;
 import io.doudou.redis.list.EntryList;
+import io.doudou.redis.list.ListTiming;
 import io.doudou.redis.list.LiveList;
-import io.doudou.redis.list.Pace;
 import io.doudou.redis.list.UniqueName;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.wire.Redis;
@@ -48,7 +48,7 @@ public final class RedisRegistry implements Registry {
 
     private final Server server;
     private final LiveList list;
-    private final RegistryUpdates shown;
+    private final RegistryUpdates updates;
     private final Registry view = Registry.inMemory();
     private final Ticker ticker;
 
@@ -64,17 +64,17 @@ public final class RedisRegistry implements Registry {
      */
     public RedisRegistry(Settings settings, Ticker ticker, RandomGenerator random) {
         this.ticker = ticker;
-        this.shown = new RegistryUpdates(view);
+        this.updates = new RegistryUpdates(view);
         this.server = Server.of(settings, PluginOptions.REGISTRY_ADDRESS);
         var redis = new Redis(server, ticker);
-        var pace = Pace.of(settings);
+        var timing = ListTiming.of(settings);
         this.list =
                 new LiveList(
-                        new EntryList(redis, settings.get(RedisOptions.KEY), pace.ttl()),
-                        pace,
+                        new EntryList(redis, settings.get(RedisOptions.KEY), timing.ttl()),
+                        timing,
                         ticker,
                         random,
-                        shown::show);
+                        updates::apply);
     }
 
     /**
@@ -162,7 +162,7 @@ public final class RedisRegistry implements Registry {
         var watch = view.watch(name);
         try {
             list.known();
-        } catch (ServiceException away) {
+        } catch (ServiceException unreachable) {
             // The watch reports the nodes as soon as the server responds.
         }
         return watch;
@@ -178,11 +178,11 @@ public final class RedisRegistry implements Registry {
 
     @Override
     public Roster roster() {
-        var answers = Roster.of(view);
+        var viewRoster = Roster.of(view);
         return new Roster() {
             @Override
             public List<Sighting> sightings() {
-                return answers.sightings();
+                return viewRoster.sightings();
             }
 
             @Override
@@ -204,7 +204,7 @@ public final class RedisRegistry implements Registry {
                 Figure.gauge(
                         "doudou_redis_odd_entries",
                         "Entries without a callable address.",
-                        shown.odd()),
+                        updates.invalidEntries()),
                 Figure.gauge(
                         "doudou_redis_list_age_seconds",
                         "How long ago the list was read; NaN: never.",

@@ -50,19 +50,19 @@ final class RedisSubscription implements Subscription {
     private static final int BATCH_MAX = 32;
 
     /** How long the server waits for a message before it sends an empty response. */
-    private static final Duration WAIT = Duration.ofSeconds(1);
+    private static final Duration BLOCK_TIMEOUT = Duration.ofSeconds(1);
 
     /** Within a batch, processed messages are acknowledged at most this often. */
-    private static final Duration ACKNOWLEDGE = Duration.ofMillis(100);
+    private static final Duration ACK_INTERVAL = Duration.ofMillis(100);
 
     /** How often to look for messages that other members have left. */
-    private static final Duration TAKEOVER = Duration.ofSeconds(1);
+    private static final Duration TAKEOVER_INTERVAL = Duration.ofSeconds(1);
 
     /** How long closing waits after the receiver has been interrupted. */
-    private static final Duration END_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** How often to wake a task that waits for messages, until it has ended. */
-    private static final Duration WAKE = Duration.ofMillis(20);
+    private static final Duration WAKE_INTERVAL = Duration.ofMillis(20);
 
     private static final String GROUP_LOST = "NOGROUP";
 
@@ -83,7 +83,7 @@ final class RedisSubscription implements Subscription {
 
     // Confined to the worker once it has started.
     private final Set<String> processed = new LinkedHashSet<>();
-    private String seen = "$";
+    private String lastSeenId = "$";
     private boolean isJoined;
 
     /** The size in bytes of the largest message in the last batch. */
@@ -119,8 +119,8 @@ final class RedisSubscription implements Subscription {
 
     /** Joins the group: from now on the server keeps messages for this subscription. */
     void join() {
-        var newest = stream.join(member, seen, terms.waitingMax());
-        seen = seen.equals("$") ? newest : seen;
+        var newest = stream.join(member, lastSeenId, terms.waitingMax());
+        lastSeenId = lastSeenId.equals("$") ? newest : lastSeenId;
         isJoined = true;
     }
 
@@ -128,14 +128,14 @@ final class RedisSubscription implements Subscription {
         worker.start();
     }
 
-    void warn(Exception away) {
-        reception.failed(away);
+    void warn(Exception failure) {
+        reception.failed(failure);
     }
 
     /** Tells the server that this member is alive and which messages it is working on. */
-    void keep() {
+    void heartbeat() {
         if (!closing) {
-            stream.keep(member, terms.waitingMax(), List.copyOf(inProgress));
+            stream.heartbeat(member, terms.waitingMax(), List.copyOf(inProgress));
         }
     }
 
@@ -170,10 +170,10 @@ final class RedisSubscription implements Subscription {
     private void awaitEnd() throws InterruptedException {
         var ticker = broker.ticker();
         long end = ticker.nanos() + terms.drain().toNanos();
-        while (!worker.join(WAKE)) {
+        while (!worker.join(WAKE_INTERVAL)) {
             if (ticker.nanos() - end >= 0) {
                 dispatcher.close();
-                if (!worker.join(END_LIMIT)) {
+                if (!worker.join(CLOSE_TIMEOUT)) {
                     worker.close();
                 }
                 return;
@@ -185,8 +185,8 @@ final class RedisSubscription implements Subscription {
     private void wake() {
         var connection = open;
         try {
-            broker.redis().askAnyhow(Command.of("CLIENT", "UNBLOCK").add(connectionId));
-        } catch (ServiceException | Refusal away) {
+            broker.redis().executeUnchecked(Command.of("CLIENT", "UNBLOCK").add(connectionId));
+        } catch (ServiceException | Refusal failure) {
             if (connection != null) {
                 connection.close();
             }
@@ -216,35 +216,35 @@ final class RedisSubscription implements Subscription {
     }
 
     private void serve(Connection connection) throws IOException {
-        connectionId = connection.ask(List.of(Command.of("CLIENT", "ID"))).getFirst().number();
+        connectionId = connection.execute(List.of(Command.of("CLIENT", "ID"))).getFirst().number();
         if (!isJoined) {
             join();
         }
-        if ((hasPending || reception.isAway()) && !isPendingDelivered(connection)) {
+        if ((hasPending || reception.isAway()) && !deliverPending(connection)) {
             return;
         }
         hasPending = true;
         while (!(closing && terms.queue().isPresent())) {
-            var wait = closing ? Duration.ZERO : WAIT;
-            var batch = stream.read(connection, member, ">", batch(), wait);
-            if ((batch.isEmpty() && closing) || !isDelivered(batch) || !isTakenOver()) {
+            var wait = closing ? Duration.ZERO : BLOCK_TIMEOUT;
+            var batch = stream.read(connection, member, ">", batchSize(), wait);
+            if ((batch.isEmpty() && closing) || !tryDeliver(batch) || !takeOverIfDue()) {
                 return;
             }
         }
     }
 
     /** The batch size. Redis cannot limit bytes, so it is estimated from the last messages. */
-    private int batch() {
+    private int batchSize() {
         var fitting = budget.hasRoom(false) ? budget.aheadMax() / largest : 1;
         return Math.clamp(fitting, 1, BATCH_MAX);
     }
 
     /** Delivers the pending messages of an earlier connection. */
-    private boolean isPendingDelivered(Connection connection) throws IOException {
+    private boolean deliverPending(Connection connection) throws IOException {
         acknowledgeProcessed();
         var from = "0";
         for (var batch = pending(connection, from); !batch.isEmpty(); ) {
-            if (!isDelivered(batch)) {
+            if (!tryDeliver(batch)) {
                 return false;
             }
             from = batch.getLast().id();
@@ -255,34 +255,37 @@ final class RedisSubscription implements Subscription {
     }
 
     private List<StreamMessage> pending(Connection connection, String from) throws IOException {
-        return stream.read(connection, member, from, batch(), Duration.ZERO);
+        return stream.read(connection, member, from, batchSize(), Duration.ZERO);
     }
 
-    /** Takes over messages that another member has left, at most once in {@link #TAKEOVER}. */
-    private boolean isTakenOver() {
+    /**
+     * Takes over messages that another member has left, at most once in {@link #TAKEOVER_INTERVAL}.
+     */
+    private boolean takeOverIfDue() {
         var ticker = broker.ticker();
-        if (terms.queue().isEmpty() || ticker.nanos() - takeoverNanos < TAKEOVER.toNanos()) {
+        if (terms.queue().isEmpty()
+                || ticker.nanos() - takeoverNanos < TAKEOVER_INTERVAL.toNanos()) {
             return true;
         }
         takeoverNanos = ticker.nanos();
-        return isDelivered(stream.takeOver(member, broker.takeover(), batch()));
+        return tryDeliver(stream.takeOver(member, broker.takeover(), batchSize()));
     }
 
     /** Delivers messages; false when this subscription cannot deliver any more. */
-    private boolean isDelivered(List<StreamMessage> batch) {
+    private boolean tryDeliver(List<StreamMessage> batch) {
         batch.forEach(each -> inProgress.add(each.id()));
         var bytes = batch.stream().mapToLong(StreamMessage::bytes).summaryStatistics();
         largest = batch.isEmpty() ? largest : 1 + bytes.getMax();
         budget.count(bytes.getSum());
         try {
             for (var each : batch) {
-                if (!isDelivered(each)) {
+                if (!tryDeliver(each)) {
                     acknowledgeProcessed();
                     return false;
                 }
                 processed.add(each.id());
                 inProgress.remove(each.id());
-                seen = each.id();
+                lastSeenId = each.id();
                 acknowledgeIfDue();
             }
             acknowledgeProcessed();
@@ -293,43 +296,43 @@ final class RedisSubscription implements Subscription {
         }
     }
 
-    private boolean isDelivered(StreamMessage waiting) {
-        if (processed.contains(waiting.id())) {
+    private boolean tryDeliver(StreamMessage entry) {
+        if (processed.contains(entry.id())) {
             return true;
         }
-        var message = MessageFields.message(waiting);
+        var message = MessageHeaders.message(entry);
         if (message.isEmpty()) {
             LOG.log(
                     Level.WARNING,
                     "entry {0} of {1} is skipped: it is not a message, or was deleted",
-                    waiting.id(),
+                    entry.id(),
                     stream.stream());
             return true;
         }
-        if (waiting.deliveries() > 1L + terms.attemptsMax()) {
-            return isBuried(message.get(), waiting);
+        if (entry.deliveries() > 1L + terms.attemptsMax()) {
+            return tryDeadLetter(message.get(), entry);
         }
         return dispatcher.isProcessed(message.get());
     }
 
     /** Dead-letters a message that was taken over too often: it probably crashes its receivers. */
-    private boolean isBuried(Message message, StreamMessage waiting) {
-        var letter =
+    private boolean tryDeadLetter(Message message, StreamMessage entry) {
+        var deadLetter =
                 message.without(DeadLetter.QUEUE)
                         .with(DeadLetter.TOPIC, topic)
-                        .with(DeadLetter.ATTEMPTS, Long.toString(waiting.deliveries() - 1))
+                        .with(DeadLetter.ATTEMPTS, Long.toString(entry.deliveries() - 1))
                         .with(DeadLetter.REASON, "taken over again and again");
         return DeadLetter.isTopic(topic)
                 || dispatcher.isBuried(
                         DeadLetter.topic(topic),
                         terms.queue()
-                                .map(name -> letter.with(DeadLetter.QUEUE, name))
-                                .orElse(letter));
+                                .map(name -> deadLetter.with(DeadLetter.QUEUE, name))
+                                .orElse(deadLetter));
     }
 
     private void acknowledgeIfDue() {
-        var isLongAgo = broker.ticker().nanos() - acknowledgedNanos >= ACKNOWLEDGE.toNanos();
-        if (isLongAgo || processed.size() >= BATCH_MAX) {
+        var isDue = broker.ticker().nanos() - acknowledgedNanos >= ACK_INTERVAL.toNanos();
+        if (isDue || processed.size() >= BATCH_MAX) {
             acknowledgeProcessed();
         }
     }
@@ -354,12 +357,12 @@ final class RedisSubscription implements Subscription {
         try {
             acknowledgeProcessed();
             stream.leave(member);
-        } catch (ServiceException | Refusal | IllegalStateException away) {
+        } catch (ServiceException | Refusal | IllegalStateException failure) {
             LOG.log(
                     Level.INFO,
                     "a subscription of {0} could not leave its group, and is removed later: {1}",
                     topic,
-                    away.getMessage());
+                    failure.getMessage());
         }
     }
 }

@@ -30,25 +30,25 @@ final class RegistryUpdates {
     /** The service of each entry; empty when the entry has no address that can be called. */
     private Map<Entry, Optional<Service>> read = new HashMap<>();
 
-    private Map<NodeKey, Service> shown = new LinkedHashMap<>();
+    private Map<NodeKey, Service> registered = new LinkedHashMap<>();
 
     /** Nodes that were listed before the server was unreachable, and not since. */
-    private Map<NodeKey, Service> missed = new LinkedHashMap<>();
+    private Map<NodeKey, Service> missing = new LinkedHashMap<>();
 
-    private int returns;
+    private int recoveries;
     private long graceEndNanos;
-    private volatile int odd;
+    private volatile int invalid;
 
     RegistryUpdates(Registry view) {
         this.view = view;
     }
 
     /** The number of entries without a callable address. */
-    int odd() {
-        return odd;
+    int invalidEntries() {
+        return invalid;
     }
 
-    void show(Listing listing) {
+    void apply(Listing listing) {
         var nextRead = new HashMap<Entry, Optional<Service>>();
         var next = new LinkedHashMap<NodeKey, Service>();
         for (var entry : listing.entries().values()) {
@@ -58,25 +58,25 @@ final class RegistryUpdates {
             // address.
             known.ifPresent(each -> next.put(NodeKey.of(each), each));
         }
-        keepMissed(listing, next);
-        change(shown, next);
-        odd = (int) nextRead.values().stream().filter(Optional::isEmpty).count();
+        keepMissing(listing, next);
+        change(registered, next);
+        invalid = (int) nextRead.values().stream().filter(Optional::isEmpty).count();
         read = nextRead;
-        shown = next;
+        registered = next;
     }
 
     /** Keeps missing nodes for a grace period after an outage, which may have lost the list. */
-    private void keepMissed(Listing listing, Map<NodeKey, Service> next) {
-        if (listing.returns() != returns) {
-            returns = listing.returns();
+    private void keepMissing(Listing listing, Map<NodeKey, Service> next) {
+        if (listing.recoveries() != recoveries) {
+            recoveries = listing.recoveries();
             graceEndNanos = listing.readNanos() + GRACE_NANOS;
-            missed = new LinkedHashMap<>(shown);
+            missing = new LinkedHashMap<>(registered);
         }
-        missed.keySet().removeAll(next.keySet());
+        missing.keySet().removeAll(next.keySet());
         if (listing.readNanos() - graceEndNanos >= 0) {
-            missed.clear();
+            missing.clear();
         }
-        next.putAll(missed);
+        next.putAll(missing);
     }
 
     private void change(Map<NodeKey, Service> before, Map<NodeKey, Service> after) {
@@ -117,7 +117,7 @@ final class RegistryUpdates {
         try {
             var uri = new URI(url);
             return uri.getScheme() != null && uri.getHost() != null;
-        } catch (URISyntaxException odd) {
+        } catch (URISyntaxException invalid) {
             return false;
         }
     }

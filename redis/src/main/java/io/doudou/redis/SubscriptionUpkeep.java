@@ -23,7 +23,7 @@ final class SubscriptionUpkeep {
     private static final Logger LOG = System.getLogger(SubscriptionUpkeep.class.getName());
 
     /** The number of heartbeats within the takeover time. */
-    private static final int PER_TAKEOVER = 3;
+    private static final int HEARTBEATS_PER_TAKEOVER = 3;
 
     /** The least absence after which a subscription counts as gone. */
     private static final Duration ABSENCE_MIN = Duration.ofMinutes(1);
@@ -36,7 +36,7 @@ final class SubscriptionUpkeep {
     private final Worker worker;
 
     // Confined to the worker. Reset by an outage, which does not count as absence.
-    private long soundNanos;
+    private long healthySinceNanos;
 
     SubscriptionUpkeep(
             Collection<RedisSubscription> subscriptions,
@@ -44,7 +44,7 @@ final class SubscriptionUpkeep {
             Ticker ticker,
             Workers workers) {
         this.subscriptions = subscriptions;
-        this.pause = takeover.dividedBy(PER_TAKEOVER);
+        this.pause = takeover.dividedBy(HEARTBEATS_PER_TAKEOVER);
         this.absence = takeover.compareTo(ABSENCE_MIN) > 0 ? takeover.multipliedBy(2) : ABSENCE_MIN;
         this.ticker = ticker;
         this.worker = workers.create("redis-rounds", this::round);
@@ -52,7 +52,7 @@ final class SubscriptionUpkeep {
 
     void start() {
         if (started.compareAndSet(false, true)) {
-            soundNanos = ticker.nanos();
+            healthySinceNanos = ticker.nanos();
             worker.start();
         }
     }
@@ -60,23 +60,23 @@ final class SubscriptionUpkeep {
     private void round() throws InterruptedException {
         ticker.sleep(pause);
         long now = ticker.nanos();
-        var isSweeping = now - soundNanos >= absence.toNanos();
+        var isSweeping = now - healthySinceNanos >= absence.toNanos();
         var swept = new HashSet<String>();
         try {
             for (var each : subscriptions) {
                 round(each, isSweeping && swept.add(each.topic()));
             }
-            soundNanos = isSweeping ? now : soundNanos;
-        } catch (ServiceException away) {
-            soundNanos = now;
-            LOG.log(Level.DEBUG, "the heartbeats of the subscriptions failed", away);
+            healthySinceNanos = isSweeping ? now : healthySinceNanos;
+        } catch (ServiceException unreachable) {
+            healthySinceNanos = now;
+            LOG.log(Level.DEBUG, "the heartbeats of the subscriptions failed", unreachable);
         }
     }
 
     /** An error reply for one topic must not stop the others. */
     private void round(RedisSubscription subscription, boolean isSweeping) {
         try {
-            subscription.keep();
+            subscription.heartbeat();
             if (isSweeping) {
                 subscription.sweep(absence);
             }

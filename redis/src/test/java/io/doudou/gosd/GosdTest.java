@@ -76,7 +76,9 @@ class GosdTest {
     @Test
     void namesMayHaveDashesOrNone() {
         gosd.start("consumer", "http://localhost:fake", driver);
-        var odd = new OneList(Map.of("a-b-c-1", "http://1", "nodash", "http://2", "-", "http://3"));
+        var odd =
+                new FakeDriver(
+                        Map.of("a-b-c-1", "http://1", "nodash", "http://2", "-", "http://3"));
         gosd.start("consumer", "http://localhost:fake", odd);
         gosd.get();
         assertThat(gosd.iterateServiceRoute("a-b-c")).isEqualTo("http://1");
@@ -86,7 +88,7 @@ class GosdTest {
 
     @Test
     void aServiceThatAppearsIsReturnedAsSoonAsItIsRead() {
-        var late = new OneList(Map.of());
+        var late = new FakeDriver(Map.of());
         late.whenRead = () -> late.list = late.reads < 3 ? Map.of() : Map.of("late-1", "http://1");
         gosd.start("consumer", "http://localhost:fake", late);
         assertThat(gosd.iterateServiceRoute("late")).isEqualTo("http://1");
@@ -97,7 +99,7 @@ class GosdTest {
     void anUnknownServiceIsWaitedForUntilTheDeadline() {
         var clock = new ManualTicker();
         var here = new Gosd(Settings.none(), clock);
-        var empty = new OneList(Map.of());
+        var empty = new FakeDriver(Map.of());
         empty.whenRead = () -> clock.advance(Duration.ofMillis(100));
         here.start("consumer", "http://localhost:fake", empty);
         assertThat(here.iterateServiceRoute("never", Duration.ofMillis(300))).isEmpty();
@@ -110,7 +112,7 @@ class GosdTest {
     @Test
     void theListIsReadAgainWhateverTheDriverThrows() throws Exception {
         var settings = Settings.none().with(RedisOptions.REFRESH, Duration.ofMillis(100));
-        var odd = new OneList(Map.of());
+        var odd = new FakeDriver(Map.of());
         var read = new CountDownLatch(3);
         odd.whenRead =
                 () -> {
@@ -125,7 +127,7 @@ class GosdTest {
     }
 
     @Test
-    void aClosedListIsForgottenByTheMachine() {
+    void aClosedListIsGarbageCollected() {
         var closed = new WeakReference<>(closed());
         while (closed.get() != null) {
             System.gc();
@@ -185,17 +187,17 @@ class GosdTest {
 
     @Test
     void aFailingDriverLeavesTheLastListAndAnEmptyListLeavesNone() {
-        var away = new OneList(Map.of("provider-1", "http://localhost:1"));
-        gosd.start("consumer", "http://localhost:fake", away);
+        var flaky = new FakeDriver(Map.of("provider-1", "http://localhost:1"));
+        gosd.start("consumer", "http://localhost:fake", flaky);
         gosd.get();
-        away.isAway = true;
+        flaky.isDown = true;
         gosd.get();
         assertThat(gosd.isStale()).isTrue();
         assertThat(gosd.failures()).isEqualTo(3);
         assertThat(gosd.age()).isPresent();
         assertThat(gosd.iterateServiceRoute("provider")).isEqualTo("http://localhost:1");
-        away.isAway = false;
-        away.list = Map.of();
+        flaky.isDown = false;
+        flaky.list = Map.of();
         gosd.get();
         assertThat(gosd.isStale()).isFalse();
         assertThat(gosd.iterateServiceRoute("provider", AT_ONCE)).isEmpty();
@@ -275,14 +277,14 @@ class GosdTest {
     }
 
     /** A driver of the user's own. */
-    private static final class OneList implements Driver {
+    private static final class FakeDriver implements Driver {
 
         private volatile Map<String, String> list;
-        private volatile boolean isAway;
+        private volatile boolean isDown;
         private volatile int reads;
         private volatile Runnable whenRead = () -> {};
 
-        OneList(Map<String, String> list) {
+        FakeDriver(Map<String, String> list) {
             this.list = list;
         }
 
@@ -295,7 +297,7 @@ class GosdTest {
         public synchronized Map<String, String> get() {
             reads++;
             whenRead.run();
-            if (isAway) {
+            if (isDown) {
                 throw new Unreachable("gone");
             }
             return list;

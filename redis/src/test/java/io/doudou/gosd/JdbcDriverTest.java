@@ -46,14 +46,15 @@ class JdbcDriverTest {
     void aFileThatIsNotADatabaseIsUnchanged() throws Exception {
         Files.writeString(file(), "These are notes, and somebody wants to keep them. ".repeat(50));
         var before = Files.readString(file());
-        isRefused(driver(""), "not a database");
+        assertRefused(driver(""), "not a database");
         assertThat(Files.readString(file())).isEqualTo(before);
     }
 
     @Test
     void aFolderThatIsNotThereIsNamed() {
-        var away = new JdbcDriver("jdbc:sqlite:" + folder.resolve("no/gosd.db"), Ticker.system());
-        assertThatThrownBy(away::get)
+        var missing =
+                new JdbcDriver("jdbc:sqlite:" + folder.resolve("no/gosd.db"), Ticker.system());
+        assertThatThrownBy(missing::get)
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining(folder.resolve("no").toString());
     }
@@ -65,7 +66,7 @@ class JdbcDriverTest {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file());
                 var statement = connection.createStatement()) {
             statement.execute("begin exclusive");
-            isRefused(driver("?busy_timeout=50"), "locked");
+            assertRefused(driver("?busy_timeout=50"), "locked");
             var waiting = Thread.ofPlatform().start(() -> patient.start("provider", URL));
             statement.execute("commit");
             waiting.join();
@@ -113,7 +114,7 @@ class JdbcDriverTest {
         }
     }
 
-    private void isRefused(Driver driver, String reason) {
+    private void assertRefused(Driver driver, String reason) {
         assertThatThrownBy(driver::get)
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining(file().toString())

@@ -42,12 +42,12 @@ class RedisDriverTest {
         try (var driver = driver(server.settings())) {
             var unique = driver.start("my-service", "http://localhost:8885/ \u00e4");
             assertThat(unique).matches("my-service-\\d{14}(\\.\\d{0,7}[1-9])?");
-            assertThat(server.ask("TYPE", "gosd").text()).isEqualTo("hash");
-            assertThat(server.ask("HGET", "gosd", unique).text())
+            assertThat(server.execute("TYPE", "gosd").text()).isEqualTo("hash");
+            assertThat(server.execute("HGET", "gosd", unique).text())
                     .isEqualTo("http://localhost:8885/ \u00e4");
-            assertThat(server.ask("TTL", "gosd").number()).as("no expiry").isEqualTo(-1);
+            assertThat(server.execute("TTL", "gosd").number()).as("no expiry").isEqualTo(-1);
             driver.delete(unique);
-            assertThat(server.ask("EXISTS", "gosd").number()).isZero();
+            assertThat(server.execute("EXISTS", "gosd").number()).isZero();
         }
     }
 
@@ -55,13 +55,13 @@ class RedisDriverTest {
     void entriesAreSharedWithGosdInBothDirections() throws Exception {
         try (var driver = driver(server.settings());
                 var gosd = new Gosd(server.settings(), Ticker.system())) {
-            server.ask("HSETNX", "gosd", "provider-20160315122936.17256541", "http://go:1");
+            server.execute("HSETNX", "gosd", "provider-20160315122936.17256541", "http://go:1");
             var own = gosd.start("consumer", "http://localhost:fake", driver);
             gosd.get();
             assertThat(gosd.iterateServiceRoute("provider")).isEqualTo("http://go:1");
             assertThat(gosd.known()).containsKey(own);
-            assertThat(server.ask("HGETALL", "gosd").list()).hasSize(4);
-            server.ask("HSETNX", "gosd", "late-20160315122937", "http://go:2");
+            assertThat(server.execute("HGETALL", "gosd").list()).hasSize(4);
+            server.execute("HSETNX", "gosd", "late-20160315122937", "http://go:2");
             assertThat(gosd.iterateServiceRoute("late")).isEqualTo("http://go:2");
         }
     }
@@ -88,7 +88,7 @@ class RedisDriverTest {
     }
 
     @Test
-    void theVariablesOfGosdCount() throws Exception {
+    void theEnvironmentVariablesOfGosdApply() throws Exception {
         try (var locked = RedisServer.start(RedisServer.REDIS, "--requirepass", "secret")) {
             var variables =
                     Map.of(
@@ -98,7 +98,7 @@ class RedisDriverTest {
             var settings = Settings.load(new String[0], variables, Path.of("nowhere"));
             try (var driver = driver(settings)) {
                 driver.start("provider", "http://localhost:1");
-                assertThat(locked.ask("INFO", "keyspace").text()).contains("db5");
+                assertThat(locked.execute("INFO", "keyspace").text()).contains("db5");
             }
             var wrong = Map.of("gosdRedisDB", "five");
             var unreadable = Settings.load(new String[0], wrong, Path.of("nowhere"));
@@ -113,7 +113,7 @@ class RedisDriverTest {
         try (var replica =
                 RedisServer.start(
                         RedisServer.REDIS, "--replicaof", "127.0.0.1", "" + server.port())) {
-            server.ask("SET", "gosd", "mine");
+            server.execute("SET", "gosd", "mine");
             for (var settings :
                     List.of(
                             server.settings(),
@@ -138,7 +138,7 @@ class RedisDriverTest {
                     .isInstanceOf(ServiceException.class);
             driver.start("provider", "http://localhost:1");
             server.restart();
-            eventually(SOON, () -> server.ask("HLEN", "gosd").number() > 0);
+            eventually(SOON, () -> server.execute("HLEN", "gosd").number() > 0);
         }
     }
 
@@ -146,9 +146,9 @@ class RedisDriverTest {
     void anEntryThatCannotBeReachedIsRemovedOnlyOnDemand() throws Exception {
         try (var gone = RedisServer.start(RedisServer.REDIS)) {
             gone.kill();
-            server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
-            server.ask("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
-            server.ask("HSET", "gosd", "consumer-1", "http://localhost:fake");
+            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
+            server.execute("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
+            server.execute("HSET", "gosd", "consumer-1", "http://localhost:fake");
             try (var patient = driver(server.settings())) {
                 assertThat(patient.get()).hasSize(3);
             }
@@ -168,8 +168,8 @@ class RedisDriverTest {
     void anEntryWithAnImpossiblePortDoesNotStopTheRemovalOfOthers() {
         try (var gone = RedisServer.start(RedisServer.REDIS)) {
             gone.kill();
-            server.ask("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
-            server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
+            server.execute("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
+            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
             var after = Duration.ofMillis(300);
             try (var driver = driver(server.settings().with(GosdOptions.REMOVE_AFTER, after))) {
                 eventually(Duration.ofSeconds(20), () -> !driver.get().containsKey("dead-1"));
@@ -190,7 +190,7 @@ class RedisDriverTest {
             for (int i = 0; i < 5000; i++) {
                 fill.add("service" + i % 100 + "-20160315122936." + (i + 1)).add("http://h:" + i);
             }
-            redis.ask(fill);
+            redis.execute(fill);
             gosd.start("consumer", "http://localhost:fake", driver);
             var millis = new ArrayList<Long>();
             for (int i = 0; i < 20; i++) {

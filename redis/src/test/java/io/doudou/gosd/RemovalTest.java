@@ -38,8 +38,8 @@ class RemovalTest {
         try (var server = RedisServer.start(RedisServer.REDIS);
                 var gone = RedisServer.start(RedisServer.REDIS)) {
             gone.kill();
-            server.ask("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
-            server.ask("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
+            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
+            server.execute("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
             try (var monitor = new Monitor(server)) {
                 for (int i = 0; i < PROCESSES; i++) {
                     start("127.0.0.1:" + server.port());
@@ -51,7 +51,7 @@ class RemovalTest {
                         .filteredOn(words -> words.get(1).equals("gosd"))
                         .containsExactly(List.of("HDEL", "gosd", "dead-1"));
             }
-            assertThat(server.ask("HLEN", "gosd").number()).isEqualTo(1);
+            assertThat(server.execute("HLEN", "gosd").number()).isEqualTo(1);
         }
     }
 

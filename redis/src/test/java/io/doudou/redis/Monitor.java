@@ -32,7 +32,7 @@ public final class Monitor implements AutoCloseable {
 
     /** The commands so far, with those that scripts ran, but without EVAL and EVALSHA. */
     List<List<String>> commands() throws IOException {
-        server.ask("ECHO", END);
+        server.execute("ECHO", END);
         var commands = new ArrayList<List<String>>();
         for (var line = lines.readLine(); !line.contains(END); line = lines.readLine()) {
             var words = words(line);

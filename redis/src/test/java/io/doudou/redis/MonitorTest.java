@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 @Timeout(30)
 class MonitorTest {
 
-    private static final Set<String> OF_GOSD =
+    private static final Set<String> GOSD_COMMANDS =
             Set.of("AUTH", "SELECT", "PING", "HSETNX", "HGETALL", "HDEL");
 
     @Test
@@ -38,7 +38,7 @@ class MonitorTest {
             try (var monitor = new Monitor(server)) {
                 use(strict);
                 var commands = monitor.commands();
-                assertThat(commands).extracting(List::getFirst).isSubsetOf(OF_GOSD);
+                assertThat(commands).extracting(List::getFirst).isSubsetOf(GOSD_COMMANDS);
                 assertThat(commands)
                         .extracting(List::getFirst)
                         .contains("PING", "HSETNX", "HGETALL", "HDEL");
@@ -67,7 +67,7 @@ class MonitorTest {
                     .filteredOn(words -> !words.getFirst().equals("PING"))
                     .isNotEmpty()
                     .allMatch(words -> words.get(1).matches("gosd|gosd:.*"));
-            assertThat(server.ask("KEYS", "*").list())
+            assertThat(server.execute("KEYS", "*").list())
                     .allMatch(key -> key.text().matches("gosd:.*"));
         }
     }

@@ -69,7 +69,7 @@ public final class RedisServer implements AutoCloseable {
 
     private boolean isReady() {
         try {
-            client.askAnyhow(Command.of("PING"));
+            client.executeUnchecked(Command.of("PING"));
             return true;
         } catch (RuntimeException notYet) {
             return false;
@@ -95,8 +95,8 @@ public final class RedisServer implements AutoCloseable {
         return Settings.none().with(RedisOptions.ADDRESS, "127.0.0.1:" + port);
     }
 
-    public Reply ask(String... words) {
-        return client.ask(Command.of(words));
+    public Reply execute(String... arguments) {
+        return client.execute(Command.of(arguments));
     }
 
     Redis client() {
@@ -104,7 +104,7 @@ public final class RedisServer implements AutoCloseable {
     }
 
     RedisServer emptied() {
-        ask("FLUSHALL");
+        execute("FLUSHALL");
         return this;
     }
 

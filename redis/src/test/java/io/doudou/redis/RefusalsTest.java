@@ -74,7 +74,7 @@ class RefusalsTest {
 
     @Test
     void aKeyOfAnotherTypeFailsAtStartup() {
-        server.ask("SET", "gosd", "mine");
+        server.execute("SET", "gosd", "mine");
         assertThatThrownBy(() -> open(server.settings()))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("WRONGTYPE")
@@ -87,7 +87,7 @@ class RefusalsTest {
                 RedisServer.start(
                         RedisServer.REDIS, "--replicaof", "127.0.0.1", "" + server.port())) {
             try (var registry = open(replica.settings())) {
-                assertThatThrownBy(() -> registry.register(AwayTest.service("users", "a")))
+                assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
                         .isInstanceOf(Unreachable.class)
                         .hasMessageContaining("READONLY")
                         .hasMessageContaining("replica");
@@ -97,14 +97,14 @@ class RefusalsTest {
 
     @Test
     void missingPermissionsAreReported() {
-        server.ask("ACL", "SETUSER", "guest", "on", ">pw", "~gosd*", "+ping", "+hgetall");
+        server.execute("ACL", "SETUSER", "guest", "on", ">pw", "~gosd*", "+ping", "+hgetall");
         var guest =
                 server.settings()
                         .with(RedisOptions.USER, "guest")
                         .with(RedisOptions.PASSWORD, "pw")
                         .with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
         try (var registry = open(guest)) {
-            assertThatThrownBy(() -> registry.register(AwayTest.service("users", "a")))
+            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
                     .hasMessageContaining("NOPERM")
                     .hasMessageContaining("allow GDD_REDIS_USER");
         }
@@ -112,45 +112,45 @@ class RefusalsTest {
 
     @Test
     void aUserWhoMayNotPublishChangesLeavesNothingBehind() {
-        server.ask("ACL", "SETUSER", "mute", "on", ">pw", "~gosd*", "+@all", "resetchannels");
+        server.execute("ACL", "SETUSER", "mute", "on", ">pw", "~gosd*", "+@all", "resetchannels");
         var mute =
                 server.settings().with(RedisOptions.USER, "mute").with(RedisOptions.PASSWORD, "pw");
         try (var registry = open(mute)) {
-            assertThatThrownBy(() -> registry.register(AwayTest.service("users", "a")))
+            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("&gosd:changes");
-            assertThat(server.ask("KEYS", "*").list()).isEmpty();
+            assertThat(server.execute("KEYS", "*").list()).isEmpty();
         }
     }
 
     @Test
     void aNodeStaysRegisteredWhenRegisteringItAgainIsRefused() {
-        server.ask("ACL", "SETUSER", "clerk", "on", ">pw", "~*", "&*", "+@all");
+        server.execute("ACL", "SETUSER", "clerk", "on", ">pw", "~*", "&*", "+@all");
         var clerk =
                 server.settings()
                         .with(RedisOptions.USER, "clerk")
                         .with(RedisOptions.PASSWORD, "pw")
                         .with(RedisOptions.REFRESH, Duration.ofMillis(200));
         try (var registry = open(clerk)) {
-            registry.register(AwayTest.service("users", "a"));
-            server.ask("ACL", "SETUSER", "clerk", "-hset");
-            assertThatThrownBy(() -> registry.register(AwayTest.service("users", "a")))
+            registry.register(RedisOutageTest.service("users", "a"));
+            server.execute("ACL", "SETUSER", "clerk", "-hset");
+            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
                     .hasMessageContaining("NOPERM");
-            server.ask("ACL", "SETUSER", "clerk", "+hset");
+            server.execute("ACL", "SETUSER", "clerk", "+hset");
             // As when its lease ends.
-            server.ask("DEL", "gosd");
-            eventually(() -> server.ask("HLEN", "gosd").number() == 1);
+            server.execute("DEL", "gosd");
+            eventually(() -> server.execute("HLEN", "gosd").number() == 1);
         }
     }
 
     @Test
     void theLoginAndTheDatabaseMayStandInTheAddress() {
-        server.ask("ACL", "SETUSER", "shop", "on", ">p@ss/w0rd", "~*", "&*", "+@all");
+        server.execute("ACL", "SETUSER", "shop", "on", ">p@ss/w0rd", "~*", "&*", "+@all");
         var address = "redis://shop:p%%40ss%%2Fw0rd@127.0.0.1:%d/3".formatted(server.port());
         var settings = Settings.none().with(RedisOptions.ADDRESS, address);
         try (var registry = open(settings)) {
-            registry.register(AwayTest.service("users", "a"));
-            assertThat(server.ask("INFO", "keyspace").text()).contains("db3:");
+            registry.register(RedisOutageTest.service("users", "a"));
+            assertThat(server.execute("INFO", "keyspace").text()).contains("db3:");
         }
     }
 
@@ -190,8 +190,8 @@ class RefusalsTest {
                         "users-3", "\u0000\u0001 nonsense",
                         "users-4", "http://[::1",
                         "a-b-c-5", "http://127.0.0.1:4");
-        odd.forEach((field, url) -> server.ask("HSET", "gosd", field, url));
-        server.ask("HSET", "gosd:meta", "nodash", "{\"id\":7", "a-b-c-5", "[]");
+        odd.forEach((field, url) -> server.execute("HSET", "gosd", field, url));
+        server.execute("HSET", "gosd:meta", "nodash", "{\"id\":7", "a-b-c-5", "[]");
         try (var registry = open(server.settings())) {
             assertThat(registry.list()).containsExactly("a-b-c", "nodash", "users");
             assertThat(registry.lookup("users"))
@@ -204,7 +204,7 @@ class RefusalsTest {
 
     @Test
     void aTopicWhoseKeyIsOfAnotherTypeIsRefused() {
-        server.ask("SET", "doudou:topic:orders", "mine");
+        server.execute("SET", "doudou:topic:orders", "mine");
         try (var broker = new RedisBroker(server.settings(), Ticker.system(), new Random(1))) {
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
@@ -224,7 +224,7 @@ class RefusalsTest {
     }
 
     @Test
-    void theGeneralAddressOfRegistriesCounts() {
+    void theGeneralRegistryAddressApplies() {
         var general =
                 Settings.none()
                         .with(

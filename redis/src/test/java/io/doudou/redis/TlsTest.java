@@ -27,18 +27,18 @@ import java.util.Random;
 @Timeout(60)
 class TlsTest {
 
-    private static final String HERE = "ip:127.0.0.1";
+    private static final String LOCAL_IP = "ip:127.0.0.1";
 
     @TempDir private Path folder;
     @AutoClose private RedisServer server;
 
     @Test
     void servicesAndMessagesGoToAServerWhoseCertificateIsTrusted() throws Exception {
-        var settings = start(HERE);
-        try (var registry = AwayTest.registry(settings, 1);
+        var settings = start(LOCAL_IP);
+        try (var registry = RedisOutageTest.registry(settings, 1);
                 var broker = new RedisBroker(settings, Ticker.system(), new Random(2))) {
-            registry.register(AwayTest.service("users", "a"));
-            assertThat(AwayTest.ids(registry)).containsExactly("a");
+            registry.register(RedisOutageTest.service("users", "a"));
+            assertThat(RedisOutageTest.ids(registry)).containsExactly("a");
             var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
@@ -47,17 +47,18 @@ class TlsTest {
 
     @Test
     void anAddressMaySayThatConnectionsAreEncrypted() throws Exception {
-        var secure = start(HERE).with(RedisOptions.TLS, false);
+        var secure = start(LOCAL_IP).with(RedisOptions.TLS, false);
         var address = "rediss://" + secure.get(RedisOptions.ADDRESS) + "/";
-        try (var registry = AwayTest.registry(secure.with(RedisOptions.ADDRESS, address), 1)) {
-            registry.register(AwayTest.service("users", "a"));
-            assertThat(AwayTest.ids(registry)).containsExactly("a");
+        try (var registry =
+                RedisOutageTest.registry(secure.with(RedisOptions.ADDRESS, address), 1)) {
+            registry.register(RedisOutageTest.service("users", "a"));
+            assertThat(RedisOutageTest.ids(registry)).containsExactly("a");
         }
     }
 
     @Test
     void anUntrustedServerIsRefused() throws Exception {
-        refuses(start(HERE).with(RedisOptions.TRUST, ""), "GDD_REDIS_TRUST");
+        refuses(start(LOCAL_IP).with(RedisOptions.TRUST, ""), "GDD_REDIS_TRUST");
     }
 
     @Test
@@ -67,7 +68,7 @@ class TlsTest {
 
     @Test
     void aPlainConnectionToATlsServerIsReported() throws Exception {
-        refuses(start(HERE).with(RedisOptions.TLS, false), "GDD_REDIS_TLS");
+        refuses(start(LOCAL_IP).with(RedisOptions.TLS, false), "GDD_REDIS_TLS");
     }
 
     @Test
@@ -77,7 +78,7 @@ class TlsTest {
                 Settings.none()
                         .with(RedisOptions.TLS, true)
                         .with(RedisOptions.TRUST, file.toString());
-        assertThatThrownBy(() -> AwayTest.registry(settings, 1))
+        assertThatThrownBy(() -> RedisOutageTest.registry(settings, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("GDD_REDIS_TRUST", file.toString());
     }
@@ -106,7 +107,7 @@ class TlsTest {
     }
 
     private static void refuses(Settings settings, String reason) {
-        try (var registry = AwayTest.registry(settings, 1)) {
+        try (var registry = RedisOutageTest.registry(settings, 1)) {
             assertThatThrownBy(() -> registry.lookup("users"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(reason);

@@ -43,22 +43,22 @@ class TroubledServerTest {
     void everythingGoesOnWhenTheServerHadRefusedTheLoginForAWhile() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS, "--requirepass", "right")) {
             var settings = server.settings().with(RedisOptions.PASSWORD, "right");
-            try (var here = AwayTest.registry(settings, 1);
+            try (var here = RedisOutageTest.registry(settings, 1);
                     var broker = broker(settings, 1)) {
-                here.register(AwayTest.service("users", "a"));
-                assertThat(AwayTest.ids(here)).containsExactly("a");
+                here.register(RedisOutageTest.service("users", "a"));
+                assertThat(RedisOutageTest.ids(here)).containsExactly("a");
                 var got = subscribed(broker);
-                server.ask("CONFIG", "SET", "requirepass", "other");
-                server.ask("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
-                server.ask("CLIENT", "KILL", "TYPE", "pubsub");
+                server.execute("CONFIG", "SET", "requirepass", "other");
+                server.execute("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
+                server.execute("CLIENT", "KILL", "TYPE", "pubsub");
                 eventually(SOON, () -> isRefused(broker, "GDD_REDIS_PASSWORD"));
-                assertThat(AwayTest.ids(here)).as("what was known").containsExactly("a");
+                assertThat(RedisOutageTest.ids(here)).as("what was known").containsExactly("a");
                 eventually(SOON, () -> isFailing(broker.workers()));
                 eventually(SOON, () -> isFailing(here.workers()));
-                server.ask("DEL", "gosd");
-                server.ask("CONFIG", "SET", "requirepass", "right");
-                eventually(SOON, () -> server.ask("HLEN", "gosd").number() == 1);
-                eventually(SOON, () -> isHeard(broker, got));
+                server.execute("DEL", "gosd");
+                server.execute("CONFIG", "SET", "requirepass", "right");
+                eventually(SOON, () -> server.execute("HLEN", "gosd").number() == 1);
+                eventually(SOON, () -> isReceived(broker, got));
                 eventually(SOON, () -> !isFailing(broker.workers()));
                 eventually(SOON, () -> !isFailing(here.workers()));
             }
@@ -69,20 +69,21 @@ class TroubledServerTest {
     void callsToASlowServerTimeOutAndSubscriptionsContinue() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS)) {
             var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
-            try (var here = AwayTest.registry(settings, 1);
+            try (var here = RedisOutageTest.registry(settings, 1);
                     var broker = broker(settings, 1)) {
-                here.register(AwayTest.service("users", "a"));
+                here.register(RedisOutageTest.service("users", "a"));
                 var got = subscribed(broker);
-                eventually(SOON, () -> isHeard(broker, got));
-                eventually(SOON, despiteOutages(() -> AwayTest.ids(here).equals(List.of("a"))));
+                eventually(SOON, () -> isReceived(broker, got));
+                eventually(
+                        SOON, despiteOutages(() -> RedisOutageTest.ids(here).equals(List.of("a"))));
                 server.signal("STOP");
                 assertThatThrownBy(() -> broker.publish("orders", Message.of("late")))
                         .isInstanceOf(ServiceException.class)
                         .hasMessageContaining("127.0.0.1:" + server.port());
-                assertThat(AwayTest.ids(here)).as("what was known").containsExactly("a");
+                assertThat(RedisOutageTest.ids(here)).as("what was known").containsExactly("a");
                 got.clear();
                 server.signal("CONT");
-                eventually(SOON, () -> isHeard(broker, got));
+                eventually(SOON, () -> isReceived(broker, got));
             }
         }
     }
@@ -119,23 +120,23 @@ class TroubledServerTest {
                     server.settings()
                             .with(PluginOptions.REGISTER_TTL, Duration.ofSeconds(2))
                             .with(RedisOptions.REFRESH, Duration.ofMillis(200));
-            try (var here = AwayTest.registry(settings, 1);
-                    var there = AwayTest.registry(settings, 2);
+            try (var here = RedisOutageTest.registry(settings, 1);
+                    var there = RedisOutageTest.registry(settings, 2);
                     var broker = broker(settings, 1)) {
-                here.register(AwayTest.service("users", "a"));
-                eventually(SOON, () -> AwayTest.ids(there).size() == 1);
+                here.register(RedisOutageTest.service("users", "a"));
+                eventually(SOON, () -> RedisOutageTest.ids(there).size() == 1);
                 var got = subscribed(broker);
-                server.ask("CONFIG", "SET", "maxmemory", "1");
+                server.execute("CONFIG", "SET", "maxmemory", "1");
                 assertThatThrownBy(() -> broker.publish("orders", Message.of("too much")))
                         .isInstanceOf(Unreachable.class)
                         .hasMessageContaining("maxmemory");
-                there.register(AwayTest.service("users", "b"));
+                there.register(RedisOutageTest.service("users", "b"));
                 var full = Ticker.system().nanos();
                 eventually(SOON, () -> isPast(full, Duration.ofSeconds(3)));
-                assertThat(server.ask("HVALS", "gosd").list()).as("after its lease").hasSize(1);
-                server.ask("CONFIG", "SET", "maxmemory", "0");
-                eventually(SOON, () -> server.ask("HLEN", "gosd").number() == 2);
-                eventually(SOON, () -> isHeard(broker, got));
+                assertThat(server.execute("HVALS", "gosd").list()).as("after its lease").hasSize(1);
+                server.execute("CONFIG", "SET", "maxmemory", "0");
+                eventually(SOON, () -> server.execute("HLEN", "gosd").number() == 2);
+                eventually(SOON, () -> isReceived(broker, got));
             }
         }
     }
@@ -150,8 +151,8 @@ class TroubledServerTest {
             var interval = Duration.ofSeconds(15);
             var settings = server.settings().with(PluginOptions.REGISTER_INTERVAL, interval);
             try (var here = new RedisRegistryPlugin().open(settings)) {
-                here.register(AwayTest.service("users", "a"));
-                assertThat(server.ask("HLEN", "gosd").number()).isEqualTo(1);
+                here.register(RedisOutageTest.service("users", "a"));
+                assertThat(server.execute("HLEN", "gosd").number()).isEqualTo(1);
             }
         }
     }
@@ -174,7 +175,7 @@ class TroubledServerTest {
         }
     }
 
-    private static boolean isHeard(Broker broker, Set<String> got) {
+    private static boolean isReceived(Broker broker, Set<String> got) {
         return isPublished(broker, "orders", "again") && got.contains("again");
     }
 }

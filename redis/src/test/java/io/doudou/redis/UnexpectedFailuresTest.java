@@ -50,10 +50,10 @@ class UnexpectedFailuresTest {
                                         .with(RedisOptions.REFRESH, Duration.ofMillis(200)),
                                 ticker,
                                 new SplittableRandom(1))) {
-            registry.register(AwayTest.service("users", "a"));
+            registry.register(RedisOutageTest.service("users", "a"));
             ticker.fail();
-            server.ask("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
-            eventually(SOON, () -> AwayTest.ids(registry).size() == 2);
+            server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
+            eventually(SOON, () -> RedisOutageTest.ids(registry).size() == 2);
             assertThat(registry.workers()).anyMatch(each -> each.restarts() == 1);
         }
     }

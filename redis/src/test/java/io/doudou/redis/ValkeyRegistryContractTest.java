@@ -20,7 +20,7 @@ class ValkeyRegistryContractTest extends RegistryContract {
 
     @Override
     protected Registry open() {
-        return TwoEnds.open(server.emptied());
+        return RegistryPair.open(server.emptied());
     }
 
     @Override

@@ -35,10 +35,10 @@ final class BrowserSessions implements Authenticator {
     private static final String ROLES = "roles";
     private static final String CLAIMS = "claims";
     private static final String TOKEN = "token";
-    private static final String TOKEN_ENDS = "ends";
+    private static final String TOKEN_EXPIRY = "ends";
 
     /** The claims for pages that show who has logged in; all claims would not fit into a cookie. */
-    private static final List<String> KEPT = List.of(NAME, "email", "preferred_username");
+    private static final List<String> KEPT_CLAIMS = List.of(NAME, "email", "preferred_username");
 
     private final CodeFlow flow;
     private final SealedCookie session;
@@ -66,21 +66,21 @@ final class BrowserSessions implements Authenticator {
                                     LoginOptions.CLIENT_SECRET.key()));
         }
         var random = new SecureRandom();
-        var life = settings.get(LoginOptions.BROWSER_SESSION);
+        var lifetime = settings.get(LoginOptions.BROWSER_SESSION);
         return new BrowserSessions(
                 CodeFlow.of(settings, issuer, random, ticker),
-                new SealedCookie("login", secret, life, random, ticker),
+                new SealedCookie("login", secret, lifetime, random, ticker),
                 SameSite.of(settings),
                 ticker);
     }
 
     @Override
     public Optional<Caller> authenticate(Request request) {
-        var known = session.of(request).flatMap(session::open);
-        if (known.isPresent() && !sites.mayUseCookies(request)) {
+        var content = session.of(request).flatMap(session::open);
+        if (content.isPresent() && !sites.mayUseCookies(request)) {
             throw SameSite.forged();
         }
-        return known.map(this::caller);
+        return content.map(this::caller);
     }
 
     /** Only for a browser that opens a page: scripts and programs need the status 401. */
@@ -90,10 +90,10 @@ final class BrowserSessions implements Authenticator {
             return Optional.empty();
         }
         try {
-            var departure = flow.begin(request);
-            return Optional.of(redirect(request, departure.location(), departure.cookie()));
-        } catch (IOException away) {
-            LOG.log(Level.WARNING, "cannot redirect to the login page: " + away.getMessage());
+            var loginRedirect = flow.begin(request);
+            return Optional.of(redirect(request, loginRedirect.location(), loginRedirect.cookie()));
+        } catch (IOException failure) {
+            LOG.log(Level.WARNING, "cannot redirect to the login page: " + failure.getMessage());
             return Optional.empty();
         }
     }
@@ -107,10 +107,10 @@ final class BrowserSessions implements Authenticator {
     }
 
     /** Handles a browser that returns from the login page. */
-    Response arrive(Request request, Map<String, String> answer) throws IOException {
-        CodeFlow.Arrival arrival;
+    Response handleCallback(Request request, Map<String, String> parameters) throws IOException {
+        CodeFlow.CompletedLogin login;
         try {
-            arrival = flow.end(request, answer);
+            login = flow.complete(request, parameters);
         } catch (Fault refusal) {
             // Another tab has logged in first, which is enough for this one.
             if (session.of(request).flatMap(session::open).isPresent()) {
@@ -118,16 +118,16 @@ final class BrowserSessions implements Authenticator {
             }
             throw refusal;
         }
-        var cookie = session.set(request, sealed(arrival.caller()));
-        return redirect(request, arrival.to(), cookie, arrival.forget());
+        var cookie = session.set(request, sealed(login.caller()));
+        return redirect(request, login.returnTo(), cookie, login.deleteCookie());
     }
 
     /** Ends the session at this service. */
-    Response leave(Request request, String next) {
+    Response logOut(Request request, String next) {
         if (!sites.isOwn(request)) {
             throw new Fault(403, "request.forged", "Only pages of this site can log out from it.");
         }
-        return redirect(request, next, session.forget(request));
+        return redirect(request, next, session.delete(request));
     }
 
     private static Response redirect(Request request, String location, String... cookies) {
@@ -144,15 +144,15 @@ final class BrowserSessions implements Authenticator {
         content.put(NAME, caller.name());
         content.put(ROLES, new ArrayList<>(caller.roles()));
         var claims = new LinkedHashMap<String, Object>();
-        KEPT.forEach(key -> caller.claim(key).ifPresent(text -> claims.put(key, text)));
+        KEPT_CLAIMS.forEach(key -> caller.claim(key).ifPresent(text -> claims.put(key, text)));
         content.put(CLAIMS, claims);
         var withToken = new LinkedHashMap<>(content);
-        if (caller.claims().get("exp") instanceof Number ends) {
+        if (caller.claims().get("exp") instanceof Number expiry) {
             caller.authorization()
                     .ifPresent(
                             token -> {
                                 withToken.put(TOKEN, token);
-                                withToken.put(TOKEN_ENDS, ends);
+                                withToken.put(TOKEN_EXPIRY, expiry);
                             });
         }
         return session.seal(withToken)
@@ -171,8 +171,8 @@ final class BrowserSessions implements Authenticator {
                         .withRoles(texts(content.get(ROLES)))
                         .withClaims(claims(content.get(CLAIMS)));
         var isFresh =
-                content.get(TOKEN_ENDS) instanceof Number ends
-                        && ticker.now().getEpochSecond() < ends.longValue();
+                content.get(TOKEN_EXPIRY) instanceof Number expiry
+                        && ticker.now().getEpochSecond() < expiry.longValue();
         return isFresh ? caller.withAuthorization(String.valueOf(content.get(TOKEN))) : caller;
     }
 

@@ -29,44 +29,44 @@ import java.util.Optional;
 final class CodeFlow {
 
     /** The path to which the issuer sends browsers back, below the root path. */
-    static final String BACK = "/login/callback";
+    static final String CALLBACK_PATH = "/login/callback";
 
     private static final Duration LOGIN_TIMEOUT = Duration.ofMinutes(10);
     private static final int RANDOM_BYTES = 32;
     private static final String STATE = "state";
     private static final String NONCE = "nonce";
     private static final String VERIFIER = "verifier";
-    private static final String TO = "to";
+    private static final String RETURN_TO = "to";
 
     private final Issuer issuer;
     private final String clientId;
     private final String authorization;
     private final String scope;
-    private final Map<String, String> more;
-    private final TokenAuthenticator tokens;
-    private final TokenAuthenticator identities;
-    private final SealedCookie attempt;
+    private final Map<String, String> extraParameters;
+    private final TokenAuthenticator accessTokens;
+    private final TokenAuthenticator idTokens;
+    private final SealedCookie stateCookie;
     private final SecureRandom random;
 
     /**
-     * @param tokens reads tokens for this service
-     * @param identities reads the ID tokens that the issuer makes for this program
+     * @param accessTokens reads tokens for this service
+     * @param idTokens reads the ID tokens that the issuer makes for this program
      */
     private CodeFlow(
             Settings settings,
             Issuer issuer,
-            TokenAuthenticator tokens,
-            TokenAuthenticator identities,
-            SealedCookie attempt,
+            TokenAuthenticator accessTokens,
+            TokenAuthenticator idTokens,
+            SealedCookie stateCookie,
             SecureRandom random) {
         this.issuer = issuer;
         this.clientId = settings.get(LoginOptions.CLIENT_ID);
         this.authorization = ProgramToken.basic(clientId, settings.get(LoginOptions.CLIENT_SECRET));
         this.scope = settings.get(LoginOptions.BROWSER_SCOPE);
-        this.more = ProgramToken.fields(settings);
-        this.tokens = tokens;
-        this.identities = identities;
-        this.attempt = attempt;
+        this.extraParameters = ProgramToken.fields(settings);
+        this.accessTokens = accessTokens;
+        this.idTokens = idTokens;
+        this.stateCookie = stateCookie;
         this.random = random;
     }
 
@@ -92,39 +92,41 @@ final class CodeFlow {
      * @param location the address of the login page
      * @param cookie the state of the login, which the browser keeps until it returns
      */
-    record Departure(String location, String cookie) {}
+    record LoginRedirect(String location, String cookie) {}
 
     /**
      * Begins a login.
      *
      * @throws IOException when the address of the issuer's login page is unknown
      */
-    Departure begin(Request request) throws IOException {
+    LoginRedirect begin(Request request) throws IOException {
         var page = issuer.endpoint("authorization_endpoint");
-        var kept = new LinkedHashMap<String, Object>();
-        kept.put(STATE, secret());
-        kept.put(NONCE, secret());
-        kept.put(VERIFIER, secret());
-        kept.put(TO, page(request));
-        var asked = new LinkedHashMap<String, String>();
-        asked.put("response_type", "code");
-        asked.put("client_id", clientId);
-        asked.put("redirect_uri", back(request));
-        asked.put("scope", scope);
-        asked.put(STATE, text(kept, STATE));
-        asked.put(NONCE, text(kept, NONCE));
-        asked.put("code_challenge", base64(Secrets.hash(text(kept, VERIFIER))));
-        asked.put("code_challenge_method", "S256");
-        more.forEach(asked::putIfAbsent);
+        var loginState = new LinkedHashMap<String, Object>();
+        loginState.put(STATE, randomValue());
+        loginState.put(NONCE, randomValue());
+        loginState.put(VERIFIER, randomValue());
+        loginState.put(RETURN_TO, page(request));
+        var query = new LinkedHashMap<String, String>();
+        query.put("response_type", "code");
+        query.put("client_id", clientId);
+        query.put("redirect_uri", redirectUri(request));
+        query.put("scope", scope);
+        query.put(STATE, text(loginState, STATE));
+        query.put(NONCE, text(loginState, NONCE));
+        query.put("code_challenge", base64(Secrets.hash(text(loginState, VERIFIER))));
+        query.put("code_challenge_method", "S256");
+        extraParameters.forEach(query::putIfAbsent);
         var value =
-                attempt.seal(kept)
+                stateCookie
+                        .seal(loginState)
                         .or(
                                 () -> {
-                                    kept.put(TO, request.link("/"));
-                                    return attempt.seal(kept);
+                                    loginState.put(RETURN_TO, request.link("/"));
+                                    return stateCookie.seal(loginState);
                                 })
                         .orElseThrow();
-        return new Departure(IssuerConnection.withQuery(page, asked), attempt.set(request, value));
+        return new LoginRedirect(
+                IssuerConnection.withQuery(page, query), stateCookie.set(request, value));
     }
 
     /** The requested page. Leading slashes are collapsed, because {@code //} names another host. */
@@ -138,17 +140,17 @@ final class CodeFlow {
         }
     }
 
-    private static String back(Request request) {
-        return request.origin().orElse("") + request.link(BACK);
+    private static String redirectUri(Request request) {
+        return request.origin().orElse("") + request.link(CALLBACK_PATH);
     }
 
     /**
      * A person who has logged in.
      *
-     * @param to the page that the person wanted to open
-     * @param forget the cookie that deletes the state of the login
+     * @param returnTo the page that the person wanted to open
+     * @param deleteCookie the cookie that deletes the state of the login
      */
-    record Arrival(Caller caller, String to, String forget) {}
+    record CompletedLogin(Caller caller, String returnTo, String deleteCookie) {}
 
     /**
      * Completes a login.
@@ -157,9 +159,9 @@ final class CodeFlow {
      * @throws Fault 401 when they do not belong to a login of this browser
      * @throws IOException when the issuer does not identify the person
      */
-    Arrival end(Request request, Map<String, String> parameters) throws IOException {
-        var kept = attempt.of(request).flatMap(attempt::open).orElse(Map.of());
-        if (!isSame(text(kept, STATE), parameters.getOrDefault(STATE, ""))) {
+    CompletedLogin complete(Request request, Map<String, String> parameters) throws IOException {
+        var loginState = stateCookie.of(request).flatMap(stateCookie::open).orElse(Map.of());
+        if (!isSame(text(loginState, STATE), parameters.getOrDefault(STATE, ""))) {
             throw new Fault(
                     401, "login.foreign", "This browser began no such login; log in again.");
         }
@@ -169,21 +171,23 @@ final class CodeFlow {
         var form = new LinkedHashMap<String, String>();
         form.put("grant_type", "authorization_code");
         form.put("code", parameters.get("code"));
-        form.put("redirect_uri", back(request));
-        form.put("code_verifier", text(kept, VERIFIER));
-        var given =
+        form.put("redirect_uri", redirectUri(request));
+        form.put("code_verifier", text(loginState, VERIFIER));
+        var tokenResponse =
                 issuer.connection().post(issuer.endpoint("token_endpoint"), authorization, form);
-        return new Arrival(
-                caller(given, text(kept, NONCE)), text(kept, TO), attempt.forget(request));
+        return new CompletedLogin(
+                caller(tokenResponse, text(loginState, NONCE)),
+                text(loginState, RETURN_TO),
+                stateCookie.delete(request));
     }
 
     /**
      * The ID token identifies the person. An access token for this service may also have roles, and
      * is passed on in calls.
      */
-    private Caller caller(Map<String, Object> given, String nonce) throws IOException {
+    private Caller caller(Map<String, Object> tokenResponse, String nonce) throws IOException {
         var person =
-                identity(text(given, "id_token"))
+                identity(text(tokenResponse, "id_token"))
                         .filter(it -> isSame(nonce, it.claim(NONCE).orElse("")))
                         .orElseThrow(
                                 () ->
@@ -191,15 +195,14 @@ final class CodeFlow {
                                                 401,
                                                 "login.foreign",
                                                 "The issuer's response belongs to another login."));
-        return token(text(given, "access_token"))
+        return token(text(tokenResponse, "access_token"))
                 .filter(it -> it.name().equals(person.name()))
                 .orElse(person);
     }
 
     /** The caller without the ID token, which only this program may have. */
     private Optional<Caller> identity(String token) throws IOException {
-        return identities
-                .caller("Bearer " + token)
+        return idTokens.caller("Bearer " + token)
                 .map(
                         known ->
                                 Caller.named(known.name())
@@ -211,7 +214,7 @@ final class CodeFlow {
     private Optional<Caller> token(String token) throws IOException {
         try {
             SignedJWT.parse(token);
-            return tokens.caller("Bearer " + token);
+            return accessTokens.caller("Bearer " + token);
         } catch (ParseException | Fault forOthers) {
             return Optional.empty();
         }
@@ -229,7 +232,7 @@ final class CodeFlow {
                         other.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String secret() {
+    private String randomValue() {
         var bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         return base64(bytes);

@@ -36,29 +36,29 @@ final class Issuer implements Resource {
 
     private static final Logger LOG = System.getLogger(Issuer.class.getName());
 
-    private static final Duration REFRESH = Duration.ofMinutes(5);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(5);
 
     /** How many times in a row tokens with unknown keys can make this program fetch the key set. */
-    private static final int FETCHES_IN_A_ROW = 5;
+    private static final int FETCH_BURST = 5;
 
-    private static final Duration BETWEEN_FETCHES = Duration.ofSeconds(10);
+    private static final Duration FETCH_INTERVAL = Duration.ofSeconds(10);
 
     /** How long a request waits while another one fetches the keys. */
     private static final Duration FETCH_WAIT = Duration.ofSeconds(3);
 
     /** The time between two attempts to reach an issuer that has never responded. */
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final String url;
     private final String keysUrl;
     private final IssuerConnection connection;
     private final Ticker ticker;
     private final ReentrantLock fetching = new ReentrantLock();
-    private final Allowance fetches;
-    private final Allowance tries;
+    private final TokenBucket fetchLimit;
+    private final TokenBucket retryLimit;
     private final Workers workers;
     private final AtomicBoolean refreshing = new AtomicBoolean();
-    private volatile @Nullable Known known;
+    private volatile @Nullable CachedKeys cached;
     private volatile @Nullable Map<String, Object> discovery;
 
     /**
@@ -70,8 +70,8 @@ final class Issuer implements Resource {
         this.connection = connection;
         this.ticker = ticker;
         this.workers = new Workers(ticker);
-        this.fetches = new Allowance(FETCHES_IN_A_ROW, BETWEEN_FETCHES, ticker);
-        this.tries = new Allowance(1, BETWEEN_TRIES, ticker);
+        this.fetchLimit = new TokenBucket(FETCH_BURST, FETCH_INTERVAL, ticker);
+        this.retryLimit = new TokenBucket(1, RETRY_INTERVAL, ticker);
     }
 
     static Issuer of(Settings settings, Ticker ticker) {
@@ -88,29 +88,29 @@ final class Issuer implements Resource {
      * @throws IOException when the issuer has never responded
      */
     JWKSet keys() throws IOException {
-        var now = known;
-        if (now == null) {
+        var current = cached;
+        if (current == null) {
             return firstKeys();
         }
-        if (ticker.nanos() - now.nanos() > REFRESH.toNanos()
+        if (ticker.nanos() - current.nanos() > REFRESH_INTERVAL.toNanos()
                 && refreshing.compareAndSet(false, true)) {
             new Refresh().worker.start();
         }
-        return now.keys();
+        return current.keys();
     }
 
     /**
      * Refetches the keys because a token names an unknown one. Returns the same keys if the rate
      * limit is reached or the issuer does not respond.
      */
-    JWKSet keysAfter(JWKSet keys) throws IOException {
-        return alone(
+    JWKSet refetchKeys(JWKSet keys) throws IOException {
+        return withFetchLock(
                 () -> {
-                    var now = known;
-                    if (now != null && now.keys() != keys) {
-                        return now.keys();
+                    var current = cached;
+                    if (current != null && current.keys() != keys) {
+                        return current.keys();
                     }
-                    if (fetches.take()) {
+                    if (fetchLimit.tryAcquire()) {
                         fetchOrKeep();
                     }
                     return keys();
@@ -134,13 +134,13 @@ final class Issuer implements Resource {
     }
 
     private JWKSet firstKeys() throws IOException {
-        return alone(
+        return withFetchLock(
                 () -> {
-                    var now = known;
-                    if (now != null) {
-                        return now.keys();
+                    var current = cached;
+                    if (current != null) {
+                        return current.keys();
                     }
-                    if (!tries.take()) {
+                    if (!retryLimit.tryAcquire()) {
                         throw new IOException(url + " has not responded yet");
                     }
                     return fetch();
@@ -148,7 +148,7 @@ final class Issuer implements Resource {
     }
 
     /** One thread at a time fetches the keys; the others wait, but not for ever. */
-    private JWKSet alone(Fetch fetch) throws IOException {
+    private JWKSet withFetchLock(Fetch fetch) throws IOException {
         try {
             if (!fetching.tryLock(FETCH_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException(url + " is slow to respond");
@@ -172,16 +172,16 @@ final class Issuer implements Resource {
     private void fetchOrKeep() {
         try {
             fetch();
-        } catch (IOException away) {
-            var now = known;
-            if (now != null) {
-                known = new Known(now.keys(), ticker.nanos());
+        } catch (IOException failure) {
+            var current = cached;
+            if (current != null) {
+                cached = new CachedKeys(current.keys(), ticker.nanos());
             }
             LOG.log(
                     Level.WARNING,
                     "the keys of {0} cannot be fetched; keeping the known keys: {1}",
                     url,
-                    away.getMessage());
+                    failure.getMessage());
         }
     }
 
@@ -189,10 +189,10 @@ final class Issuer implements Resource {
         var address = keysUrl.isEmpty() ? endpoint("jwks_uri") : keysUrl;
         try {
             var keys = JWKSet.parse(connection.get(address));
-            var now = known;
+            var current = cached;
             // An equal set stays the same object, so that cached callers stay valid.
-            var kept = now != null && now.keys().equals(keys) ? now.keys() : keys;
-            known = new Known(kept, ticker.nanos());
+            var kept = current != null && current.keys().equals(keys) ? current.keys() : keys;
+            cached = new CachedKeys(kept, ticker.nanos());
             return kept;
         } catch (ParseException broken) {
             throw new IOException(address + " has no set of keys: " + broken.getMessage(), broken);
@@ -239,7 +239,7 @@ final class Issuer implements Resource {
         return "the issuer " + url;
     }
 
-    private record Known(JWKSet keys, long nanos) {}
+    private record CachedKeys(JWKSet keys, long nanos) {}
 
     /** Fetches the keys once in the background; again only after an unexpected failure. */
     private final class Refresh {

@@ -117,8 +117,8 @@ final class IssuerConnection {
         } catch (ConnectException
                 | SocketTimeoutException
                 | SSLException
-                | UnknownHostException away) {
-            throw new IOException(address + " cannot be reached: " + away, away);
+                | UnknownHostException failure) {
+            throw new IOException(address + " cannot be reached: " + failure, failure);
         } finally {
             connection.disconnect();
         }

@@ -16,40 +16,46 @@ import java.util.Optional;
 final class KeyAuthenticator implements Authenticator {
 
     private final Secrets keys;
-    private final KeyPlace place;
+    private final ApiKeyLocation location;
     private final LoginScheme scheme;
 
-    private KeyAuthenticator(Secrets keys, KeyPlace place, String name) {
+    private KeyAuthenticator(Secrets keys, ApiKeyLocation location, String name) {
         this.keys = keys;
-        this.place = place;
+        this.location = location;
         this.scheme =
-                place.isBearer()
+                location.isBearer()
                         ? new LoginScheme(
                                 name, "Bearer", Map.of("type", "http", "scheme", "bearer"))
                         : new LoginScheme(
                                 name,
                                 "",
-                                Map.of("type", "apiKey", "in", place.in(), "name", place.name()));
+                                Map.of(
+                                        "type",
+                                        "apiKey",
+                                        "in",
+                                        location.in(),
+                                        "name",
+                                        location.name()));
     }
 
     /** One authenticator per configured location; none for {@code bearer} if there is an issuer. */
     static List<Authenticator> of(Settings settings, Secrets keys) {
         var all = new ArrayList<Authenticator>();
         for (var text : LoginOptions.parts(settings.get(LoginOptions.API_KEY_IN))) {
-            var place = KeyPlace.of(text);
-            if (place.isBearer() && !settings.get(LoginOptions.ISSUER).isEmpty()) {
+            var location = ApiKeyLocation.of(text);
+            if (location.isBearer() && !settings.get(LoginOptions.ISSUER).isEmpty()) {
                 continue;
             }
             var name = all.isEmpty() ? "key" : "key" + (all.size() + 1);
-            var login = new KeyAuthenticator(keys, place, name);
-            all.add(place.isSentByBrowsers() ? SameSite.guard(settings, login) : login);
+            var login = new KeyAuthenticator(keys, location, name);
+            all.add(location.isSentByBrowsers() ? SameSite.guard(settings, login) : login);
         }
         return all;
     }
 
     @Override
     public Optional<Caller> authenticate(Request request) {
-        var key = place.key(request);
+        var key = location.key(request);
         if (key == null) {
             return Optional.empty();
         }

@@ -82,7 +82,7 @@ public final class LoginOptions {
     public static final Option<String> API_KEY_IN =
             Option.text("GDD_LOGIN_API_KEY_IN", "header X-API-Key")
                     .where(
-                            text -> parts(text).stream().allMatch(KeyPlace::isOne),
+                            text -> parts(text).stream().allMatch(ApiKeyLocation::isValid),
                             "places such as header X-API-Key, query api_key, cookie session or"
                                     + " bearer");
 

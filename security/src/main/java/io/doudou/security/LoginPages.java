@@ -27,7 +27,7 @@ public final class LoginPages implements Surface {
 
     private static final Logger LOG = System.getLogger(LoginPages.class.getName());
 
-    private static final String OUT = "/logout";
+    private static final String LOGOUT_PATH = "/logout";
 
     /** For the service loader. */
     public LoginPages() {}
@@ -44,16 +44,25 @@ public final class LoginPages implements Surface {
             return Mount.NOTHING;
         }
         var issuer = Issuer.of(settings, Ticker.system());
-        Thread.ofVirtual().name("login check").start(() -> tellWhenAway(issuer));
+        Thread.ofVirtual().name("login check").start(() -> warnIfUnreachable(issuer));
         if (!settings.get(LoginOptions.BROWSER)) {
             return Mount.NOTHING;
         }
         var sessions = BrowserSessions.of(settings, issuer, Ticker.system());
         return new Mount(
                 List.of(
-                        page("GET", CodeFlow.BACK, it -> sessions.arrive(it, form(it.query()))),
-                        page("GET", OUT, it -> sessions.leave(it, out(it, settings, issuer))),
-                        page("POST", OUT, it -> sessions.leave(it, out(it, settings, issuer)))),
+                        page(
+                                "GET",
+                                CodeFlow.CALLBACK_PATH,
+                                it -> sessions.handleCallback(it, form(it.query()))),
+                        page(
+                                "GET",
+                                LOGOUT_PATH,
+                                it -> sessions.logOut(it, logoutUrl(it, settings, issuer))),
+                        page(
+                                "POST",
+                                LOGOUT_PATH,
+                                it -> sessions.logOut(it, logoutUrl(it, settings, issuer)))),
                 route -> Mount.NO_FILTER);
     }
 
@@ -61,16 +70,16 @@ public final class LoginPages implements Surface {
      * Warns at the start when the issuer cannot be reached, so that a misspelt address is noticed
      * before the first caller.
      */
-    private static void tellWhenAway(Issuer issuer) {
+    private static void warnIfUnreachable(Issuer issuer) {
         try {
             issuer.keys();
-        } catch (IOException away) {
-            LOG.log(Level.WARNING, "tokens cannot be verified yet: {0}", away.getMessage());
+        } catch (IOException failure) {
+            LOG.log(Level.WARNING, "tokens cannot be verified yet: {0}", failure.getMessage());
         }
     }
 
     private static Route page(String method, String path, io.doudou.http.Handler handler) {
-        var name = path.equals(OUT) ? "Logout" : "LoginCallback";
+        var name = path.equals(LOGOUT_PATH) ? "Logout" : "LoginCallback";
         return new Route(name, method, path, Optional.empty(), Optional.of(MediaType.ANY), handler);
     }
 
@@ -78,7 +87,7 @@ public final class LoginPages implements Surface {
      * Where to send the browser after a logout: to the issuer, whose session then ends too, or home
      * if the issuer has no address for that.
      */
-    private static String out(Request request, Settings settings, Issuer issuer) {
+    private static String logoutUrl(Request request, Settings settings, Issuer issuer) {
         var home = request.link("/");
         try {
             var form =

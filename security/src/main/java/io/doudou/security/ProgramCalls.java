@@ -6,7 +6,7 @@ import io.doudou.http.CallFilter;
 import io.doudou.option.Settings;
 
 /** Adds a token of this program to calls without a caller, such as those of jobs. Thread-safe. */
-record ProgramCalls(Settings settings, ProgramToken own) implements CallFilter {
+record ProgramCalls(Settings settings, ProgramToken programToken) implements CallFilter {
 
     private static final String AUTHORIZATION = "Authorization";
     private static final int UNAUTHORIZED = 401;
@@ -18,11 +18,11 @@ record ProgramCalls(Settings settings, ProgramToken own) implements CallFilter {
             next.run();
             return;
         }
-        var token = own.current();
+        var token = programToken.current();
         attempt.header(AUTHORIZATION, token);
         next.run();
         if (attempt.status() == UNAUTHORIZED) {
-            own.forget(token);
+            programToken.invalidate(token);
         }
     }
 }

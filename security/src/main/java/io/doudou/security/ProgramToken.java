@@ -33,10 +33,10 @@ final class ProgramToken {
     private static final Logger LOG = System.getLogger(ProgramToken.class.getName());
 
     /** How long tokens are assumed to be valid when the issuer does not say it. */
-    private static final Duration USUAL = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
 
     /** A token is renewed when this fraction (one in so many) of its lifetime is left. */
-    private static final int PART_LEFT = 5;
+    private static final int RENEWAL_DIVISOR = 5;
 
     /** How long a caller waits for a token; longer than the timeouts of discovery and request. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
@@ -46,7 +46,7 @@ final class ProgramToken {
     private final String authorization;
     private final Map<String, String> form;
     private final Ticker ticker;
-    private volatile @Nullable Held held;
+    private volatile @Nullable CachedToken cached;
 
     /** The latest request for a token; all waiting callers share its result. Set under the lock. */
     private volatile Future<String> renewal = CompletableFuture.completedFuture("");
@@ -121,22 +121,22 @@ final class ProgramToken {
      * @throws Cancelled when the deadline of the current call passes first
      */
     String current() {
-        var now = held;
-        if (now != null && ticker.nanos() - now.renewNanos() < 0) {
-            return now.authorization();
+        var token = cached;
+        if (token != null && ticker.nanos() - token.renewNanos() < 0) {
+            return token.authorization();
         }
-        if (now != null && ticker.nanos() - now.endNanos() < 0 && !renewal.isDone()) {
-            return now.authorization();
+        if (token != null && ticker.nanos() - token.endNanos() < 0 && !renewal.isDone()) {
+            return token.authorization();
         }
         try {
-            return await(renewal(now));
+            return await(renewal(token));
         } catch (IOException refused) {
-            if (now != null && ticker.nanos() - now.endNanos() < 0) {
+            if (token != null && ticker.nanos() - token.endNanos() < 0) {
                 LOG.log(
                         Level.WARNING,
                         "the token of this program is not renewed yet: {0}",
                         refused.getMessage());
-                return now.authorization();
+                return token.authorization();
             }
             throw new Unreachable(
                     "this program has no token for its calls: " + refused.getMessage(), refused);
@@ -144,13 +144,13 @@ final class ProgramToken {
     }
 
     /** The pending request for a token, or a new one unless {@code old} is already replaced. */
-    private synchronized Future<String> renewal(@Nullable Held old) {
+    private synchronized Future<String> renewal(@Nullable CachedToken old) {
         if (renewal.isDone()) {
-            var newer = held;
+            var newer = cached;
             if (newer != null && newer != old) {
                 return CompletableFuture.completedFuture(newer.authorization());
             }
-            var request = new FutureTask<>(this::renewed);
+            var request = new FutureTask<>(this::requestToken);
             // A platform thread: a virtual one would run on the event loop of the first caller.
             Thread.ofPlatform().daemon().name("doudou-login-token").start(request);
             renewal = request;
@@ -180,30 +180,30 @@ final class ProgramToken {
     }
 
     /** Discards a refused token, if it is still in use, so that the next call gets a new one. */
-    void forget(String refused) {
-        var now = held;
-        if (now != null && now.authorization().equals(refused)) {
-            held = null;
+    void invalidate(String refused) {
+        var token = cached;
+        if (token != null && token.authorization().equals(refused)) {
+            cached = null;
         }
     }
 
-    private String renewed() throws IOException {
+    private String requestToken() throws IOException {
         var address = endpoint.address();
         var response = connection.post(address, authorization, form);
         if (!(response.get("access_token") instanceof String token)) {
             throw new IOException(address + " responds without a token");
         }
-        var lives =
+        var lifetime =
                 response.get("expires_in") instanceof Number seconds
                         ? Duration.ofSeconds(seconds.longValue())
-                        : USUAL;
+                        : DEFAULT_LIFETIME;
         var now = ticker.nanos();
         var next =
-                new Held(
+                new CachedToken(
                         "Bearer " + token,
-                        now + lives.minus(lives.dividedBy(PART_LEFT)).toNanos(),
-                        now + lives.toNanos());
-        held = next;
+                        now + lifetime.minus(lifetime.dividedBy(RENEWAL_DIVISOR)).toNanos(),
+                        now + lifetime.toNanos());
+        cached = next;
         return next.authorization();
     }
 
@@ -214,7 +214,7 @@ final class ProgramToken {
     }
 
     /** A token with the moments at which it is renewed and expires. */
-    private record Held(String authorization, long renewNanos, long endNanos) {
+    private record CachedToken(String authorization, long renewNanos, long endNanos) {
 
         @Override
         public String toString() {

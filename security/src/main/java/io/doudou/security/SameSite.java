@@ -21,10 +21,10 @@ final class SameSite {
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> OWN = Set.of("same-origin", "none");
 
-    private final Set<String> friends;
+    private final Set<String> trustedOrigins;
 
-    private SameSite(Set<String> friends) {
-        this.friends = friends;
+    private SameSite(Set<String> trustedOrigins) {
+        this.trustedOrigins = trustedOrigins;
     }
 
     /** Also trusts the CORS origins that may send credentials; {@code *} names none. */
@@ -76,7 +76,7 @@ final class SameSite {
     /** Whether a page of this site sent the request, or the user typed the address. */
     boolean isOwn(Request request) {
         var origin = request.headers().first("Origin");
-        if (origin.filter(friends::contains).isPresent()) {
+        if (origin.filter(trustedOrigins::contains).isPresent()) {
             return true;
         }
         // Browsers from before 2023 send only Origin, with each request that may change something.

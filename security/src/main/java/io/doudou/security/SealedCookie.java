@@ -38,7 +38,7 @@ final class SealedCookie {
 
     private final String name;
     private final SecretKeySpec key;
-    private final Duration life;
+    private final Duration lifetime;
     private final SecureRandom random;
     private final Ticker ticker;
 
@@ -46,10 +46,11 @@ final class SealedCookie {
      * @param name of the cookie; part of the key, so that cookies cannot be swapped
      * @param secret that all nodes of the service share
      */
-    SealedCookie(String name, String secret, Duration life, SecureRandom random, Ticker ticker) {
+    SealedCookie(
+            String name, String secret, Duration lifetime, SecureRandom random, Ticker ticker) {
         this.name = name;
         this.key = key(name, secret);
-        this.life = life;
+        this.lifetime = lifetime;
         this.random = random;
         this.ticker = ticker;
     }
@@ -68,7 +69,7 @@ final class SealedCookie {
     /** The encrypted value with this content; empty when it is too long for browsers. */
     Optional<String> seal(Map<String, Object> content) {
         var all = new LinkedHashMap<>(content);
-        all.put(UNTIL, ticker.now().plus(life).getEpochSecond());
+        all.put(UNTIL, ticker.now().plus(lifetime).getEpochSecond());
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
@@ -96,13 +97,16 @@ final class SealedCookie {
                             .doFinal(whole, NONCE_BYTES, whole.length - NONCE_BYTES);
             var content = JSONObjectUtils.parse(new String(text, StandardCharsets.UTF_8));
             return Optional.of(content)
-                    .filter(it -> it.get(UNTIL) instanceof Number end && isAhead(end.longValue()));
+                    .filter(
+                            it ->
+                                    it.get(UNTIL) instanceof Number end
+                                            && isInFuture(end.longValue()));
         } catch (GeneralSecurityException | IllegalArgumentException | ParseException foreign) {
             return Optional.empty();
         }
     }
 
-    private boolean isAhead(long second) {
+    private boolean isInFuture(long second) {
         return ticker.now().getEpochSecond() < second;
     }
 
@@ -114,13 +118,13 @@ final class SealedCookie {
 
     /** The value in a request; empty when it has none. */
     Optional<String> of(Request request) {
-        var begin = name(request) + "=";
+        var prefix = name(request) + "=";
         for (var header : request.headers().all("Cookie")) {
             for (var pair : header.split(";")) {
                 var cookie = pair.strip();
-                if (cookie.startsWith(begin)) {
+                if (cookie.startsWith(prefix)) {
                     // Java's own client puts values in quotation marks (RFC 6265, 4.1.1).
-                    return Optional.of(cookie.substring(begin.length()).replace("\"", ""));
+                    return Optional.of(cookie.substring(prefix.length()).replace("\"", ""));
                 }
             }
         }
@@ -133,15 +137,15 @@ final class SealedCookie {
      * site's POST forms and scripts.
      */
     String set(Request request, String value) {
-        return written(request, value, life.toSeconds());
+        return setCookieHeader(request, value, lifetime.toSeconds());
     }
 
     /** The {@code Set-Cookie} header that deletes the cookie. */
-    String forget(Request request) {
-        return written(request, "", 0);
+    String delete(Request request) {
+        return setCookieHeader(request, "", 0);
     }
 
-    private String written(Request request, String value, long seconds) {
+    private String setCookieHeader(Request request, String value, long seconds) {
         var secure = isSecure(request) ? "; Secure" : "";
         return "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Lax%s"
                 .formatted(name(request), value, seconds, secure);

@@ -128,7 +128,7 @@ final class ServiceLoginReader {
 
         @Override
         public void refused(Attempt attempt) {
-            attempt.request().headers().first(AUTHORIZATION).ifPresent(token::forget);
+            attempt.request().headers().first(AUTHORIZATION).ifPresent(token::invalidate);
         }
     }
 }

@@ -62,7 +62,7 @@ final class TokenAuthenticator implements Authenticator {
                     JWSAlgorithm.ES512);
 
     /** Each failed request has a line in the log; the reason is logged only this often. */
-    private static final Duration BETWEEN_COMPLAINTS = Duration.ofSeconds(10);
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
     private static final String BEARER = "Bearer ";
     private static final LoginScheme SCHEME =
@@ -74,8 +74,8 @@ final class TokenAuthenticator implements Authenticator {
     private final Issuer issuer;
     private final ClaimsReader claims;
     private final DefaultJWTProcessor<SecurityContext> processor;
-    private final SeenCallers seen = new SeenCallers();
-    private final Allowance complaints;
+    private final CallerCache cache = new CallerCache();
+    private final TokenBucket warningLimit;
     private final Duration skew;
     private final Ticker ticker;
 
@@ -89,7 +89,7 @@ final class TokenAuthenticator implements Authenticator {
         this.claims = claims;
         this.skew = skew;
         this.ticker = ticker;
-        this.complaints = new Allowance(1, BETWEEN_COMPLAINTS, ticker);
+        this.warningLimit = new TokenBucket(1, WARNING_INTERVAL, ticker);
         this.processor = new DefaultJWTProcessor<>();
         processor.setJWSTypeVerifier(
                 new DefaultJOSEObjectTypeVerifier<>(
@@ -144,9 +144,9 @@ final class TokenAuthenticator implements Authenticator {
         }
         try {
             return caller(header);
-        } catch (IOException away) {
-            if (complaints.take()) {
-                LOG.log(Level.WARNING, "no token can be checked: " + away.getMessage());
+        } catch (IOException failure) {
+            if (warningLimit.tryAcquire()) {
+                LOG.log(Level.WARNING, "no token can be checked: " + failure.getMessage());
             }
             throw new Fault(503, "issuer.unreachable", "Login is unavailable; try again later.");
         }
@@ -159,12 +159,12 @@ final class TokenAuthenticator implements Authenticator {
      * @throws IOException when the issuer has never responded
      */
     Optional<Caller> caller(String header) throws IOException {
-        var known = seen.get(header);
-        return known != null
-                        && known.keys() == issuer.keys()
-                        && ticker.now().toEpochMilli() < known.untilMillis()
-                ? Optional.of(known.caller())
-                : checked(header);
+        var cached = cache.get(header);
+        return cached != null
+                        && cached.keys() == issuer.keys()
+                        && ticker.now().toEpochMilli() < cached.untilMillis()
+                ? Optional.of(cached.caller())
+                : verifyAndCache(header);
     }
 
     @Override
@@ -173,7 +173,7 @@ final class TokenAuthenticator implements Authenticator {
     }
 
     /** Empty for tokens of another kind, which another authenticator may accept. */
-    private Optional<Caller> checked(String header) throws IOException {
+    private Optional<Caller> verifyAndCache(String header) throws IOException {
         SignedJWT token;
         try {
             token = SignedJWT.parse(header.substring(BEARER.length()).strip());
@@ -184,7 +184,7 @@ final class TokenAuthenticator implements Authenticator {
         var claimed = verified(token);
         var caller = claims.caller(claimed.toJSONObject()).withAuthorization(header);
         var until = claimed.getExpirationTime().toInstant().plus(skew).toEpochMilli();
-        seen.put(header, new SeenCallers.Seen(caller, keys, until));
+        cache.put(header, new CallerCache.CachedCaller(caller, keys, until));
         return Optional.of(caller);
     }
 
@@ -208,9 +208,9 @@ final class TokenAuthenticator implements Authenticator {
         try {
             var keys = issuer.keys();
             var found = selector.select(keys);
-            return found.isEmpty() ? selector.select(issuer.keysAfter(keys)) : found;
-        } catch (IOException away) {
-            throw new KeySourceException(String.valueOf(away.getMessage()), away);
+            return found.isEmpty() ? selector.select(issuer.refetchKeys(keys)) : found;
+        } catch (IOException failure) {
+            throw new KeySourceException(String.valueOf(failure.getMessage()), failure);
         }
     }
 

@@ -3,7 +3,7 @@
  * Connect issuer, API keys, passwords and client certificates.
  *
  * <p>Adds {@link io.doudou.http.Authenticator}s to applications, which a program could also do
- * itself. Sees {@code app} and {@code http}, and Nimbus for signatures, which appears in no public
+ * itself. Uses {@code app} and {@code http}, and Nimbus for signatures, which appears in no public
  * signature. Begin with {@link io.doudou.security.LoginExtension}.
  */
 @NullMarked

@@ -76,7 +76,7 @@ class BrowserTest {
     }
 
     @Test
-    void aPageOfAnotherSiteDoesNothingInTheNameOfItsReader() throws Exception {
+    void aCrossSiteRequestCannotUseTheSession() throws Exception {
         open("/greet?times=1");
 
         var forged = open("/greet?times=1", "Sec-Fetch-Site", "cross-site");

@@ -77,9 +77,13 @@ class LoginsTest {
 
     @Test
     void aKeyIsWhereTheSettingsSay() throws Exception {
-        var places = "header X-Shop-Key, query api_key, cookie session";
+        var locations = "header X-Shop-Key, query api_key, cookie session";
         var keys =
-                Map.of("GDD_LOGIN_API_KEYS", "shop:k1:librarian", "GDD_LOGIN_API_KEY_IN", places);
+                Map.of(
+                        "GDD_LOGIN_API_KEYS",
+                        "shop:k1:librarian",
+                        "GDD_LOGIN_API_KEY_IN",
+                        locations);
         var service = serve(keys);
 
         assertThat(greet(service, "X-Shop-Key", "k1").body()).isEqualTo("{\"text\":\"shop\"}");
@@ -91,9 +95,9 @@ class LoginsTest {
                 .contains("request.forged");
         try (var http = HttpClient.newHttpClient()) {
             var address = URI.create(service.address() + "/greet?times=1&api_key=k1");
-            var answer =
+            var response =
                     http.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-            assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(response.statusCode()).isEqualTo(200);
         }
         assertThatThrownBy(
                         () ->
@@ -107,7 +111,7 @@ class LoginsTest {
     }
 
     @Test
-    void aKeyMayBeSentAsATokenIs() throws Exception {
+    void aKeyMayBeSentAsABearerToken() throws Exception {
         var service =
                 serve(
                         Map.of(
@@ -147,7 +151,7 @@ class LoginsTest {
     }
 
     @Test
-    void anEntryWithoutASecretEndsTheStartAndShowsNone() {
+    void anEntryWithoutASecretFailsTheStartAndRevealsNoSecret() {
         assertThatThrownBy(() -> services.plain(Map.of("GDD_LOGIN_API_KEYS", "shop:key-1,key-2")))
                 .hasMessageContaining("entry 2 of GDD_LOGIN_API_KEYS")
                 .hasMessageNotContaining("key-2");

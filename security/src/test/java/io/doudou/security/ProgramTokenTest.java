@@ -54,7 +54,7 @@ class ProgramTokenTest {
     }
 
     @Test
-    void itIsUsedToItsEndWhileTheIssuerIsAway() {
+    void itIsUsedUntilItExpiresWhileTheIssuerIsDown() {
         var first = token.current();
         issuer.goAway();
         time.advance(Duration.ofSeconds(290));
@@ -114,10 +114,10 @@ class ProgramTokenTest {
     @Test
     void oneThatWasRefusedIsReplaced() {
         var first = token.current();
-        token.forget("Bearer another");
+        token.invalidate("Bearer another");
         assertThat(token.current()).isEqualTo(first);
 
-        token.forget(first);
+        token.invalidate(first);
 
         assertThat(token.current()).isNotEqualTo(first);
     }

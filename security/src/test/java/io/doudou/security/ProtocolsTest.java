@@ -59,8 +59,8 @@ class ProtocolsTest {
     @ParameterizedTest
     @ValueSource(strings = {"http", "grpc", "mucp"})
     void aDownstreamServiceKnowsTheCaller(String protocol) {
-        var behind = services.application(Map.of()).serve(Greeter.routes()).start();
-        var address = behind.address().replaceFirst("http", protocol);
+        var downstream = services.application(Map.of()).serve(Greeter.routes()).start();
+        var address = downstream.address().replaceFirst("http", protocol);
         var front =
                 services.application(Map.of("GREETER", address, "GDD_LOGIN_FORWARD", "greeter"));
         var next = front.client("greeter");
@@ -97,11 +97,16 @@ class ProtocolsTest {
     }
 
     @Test
-    void credentialsOfAnOwnLoginAreSentOnToo() {
-        var behind = services.plain(Map.of()).authenticate(ProtocolsTest::badge);
-        behind.serve(Greeter.routes()).start();
+    void credentialsOfACustomAuthenticatorAreForwarded() {
+        var downstream = services.plain(Map.of()).authenticate(ProtocolsTest::badge);
+        downstream.serve(Greeter.routes()).start();
         var front =
-                services.plain(Map.of("GREETER", behind.address(), "GDD_LOGIN_FORWARD", "greeter"))
+                services.plain(
+                                Map.of(
+                                        "GREETER",
+                                        downstream.address(),
+                                        "GDD_LOGIN_FORWARD",
+                                        "greeter"))
                         .authenticate(ProtocolsTest::badge);
         var greeter = front.client("greeter");
 

@@ -65,8 +65,8 @@ final class TokenCost {
     /** Each request has a new string, as when it comes from the network. */
     private static Request request(byte[] header) {
         var text = new String(header, StandardCharsets.ISO_8859_1);
-        var fields = FieldList.of("Host", "x", "Accept", "*/*", "Authorization", text);
-        return new Request("GET", "/", "", Map.of(), fields, Response.NO_BODY, "::1", "http");
+        var headers = FieldList.of("Host", "x", "Accept", "*/*", "Authorization", text);
+        return new Request("GET", "/", "", Map.of(), headers, Response.NO_BODY, "::1", "http");
     }
 
     private static long processorNanos() {

@@ -86,7 +86,7 @@ class TokenTest {
     }
 
     @Test
-    void aRoleOfTheTokenOpensWhatIsForThatRole() throws Exception {
+    void aRoleInTheTokenGrantsAccess() throws Exception {
         var librarian = get("/librarians", issuer.token("grace", "library", "librarian"));
         var reader = get("/librarians", issuer.token("ada", "library", "reader"));
         var unknown = get("/librarians", "");
@@ -108,7 +108,7 @@ class TokenTest {
     }
 
     @Test
-    void anExpiredTokenIsToldFromOneForOthers() throws Exception {
+    void expiredAndWrongAudienceTokensHaveDifferentCodes() throws Exception {
         var claims = Map.<String, Object>of("sub", "ada", "aud", "library");
         var expired = get("/other", issuer.token(claims, Duration.ofMinutes(-2)));
         var others = get("/other", issuer.token("ada", "archive"));
@@ -145,7 +145,7 @@ class TokenTest {
     }
 
     @Test
-    void aNewKeyOfTheIssuerCountsAtOnceAndTheOldOneNoLonger() throws Exception {
+    void aRotatedKeyAppliesAtOnce() throws Exception {
         var old = issuer.token("ada", "library");
         assertThat(get("/other", old).statusCode()).isEqualTo(200);
 
@@ -172,7 +172,7 @@ class TokenTest {
     }
 
     @Test
-    void anIssuerThatIsAwayLaterLeavesItsKeys() throws Exception {
+    void knownKeysStayValidWhileTheIssuerIsDown() throws Exception {
         assertThat(get("/other", issuer.token("ada", "library")).statusCode()).isEqualTo(200);
 
         issuer.goAway();
@@ -181,7 +181,7 @@ class TokenTest {
     }
 
     @Test
-    void anIssuerThatIsAwayAtTheStartIsAskedAgain() throws Exception {
+    void anIssuerThatIsDownAtTheStartIsRetried() throws Exception {
         service.close();
         issuer.goAway();
         service = serve(issuer, Map.of());

@@ -10,7 +10,7 @@ import io.doudou.gossip.Profile;
  */
 record Bounds(Profile profile) {
 
-    private static final int MEETINGS = 25;
+    private static final int RECONNECT_ATTEMPTS = 25;
 
     /**
      * From a crash until a failed probe: in two rounds each member probes all others, and a probe
@@ -39,7 +39,7 @@ record Bounds(Profile profile) {
 
     /** Until two separated parts have reconnected, through any old address. */
     long reunionNanos() {
-        return MEETINGS * profile.reunionInterval().toNanos();
+        return RECONNECT_ATTEMPTS * profile.reunionInterval().toNanos();
     }
 
     /** Until push/pull exchanges have reached the members that gossip missed. */
@@ -64,7 +64,7 @@ record Bounds(Profile profile) {
     }
 
     /** How long after the faults earlier suspicions may still end in deaths. */
-    long calmNanos() {
+    long settleNanos() {
         return suspicionNanos(10) + detectionNanos(10);
     }
 }

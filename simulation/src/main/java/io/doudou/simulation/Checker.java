@@ -37,8 +37,8 @@ final class Checker {
     private final Timeline timeline;
     private final Bounds bounds;
     private final List<String> violations = new ArrayList<>();
-    private final Map<Seen, Member> lastSeen = new HashMap<>();
-    private final Map<Seen, Long> wrongDeaths = new HashMap<>();
+    private final Map<Observation, Member> lastSeen = new HashMap<>();
+    private final Map<Observation, Long> wrongDeaths = new HashMap<>();
 
     private final Set<Suspected> suspected = new HashSet<>();
     private long falseSuspicions;
@@ -49,7 +49,7 @@ final class Checker {
     private record Suspected(String name, long incarnation) {}
 
     /** One process's view of one member. */
-    private record Seen(NodeProcess observer, String name) {}
+    private record Observation(NodeProcess observer, String name) {}
 
     /** Receives all events, for measurements. */
     interface Listener {
@@ -85,23 +85,23 @@ final class Checker {
     }
 
     /** Logs an action of the simulation, marked to stand out among the nodes' events. */
-    void tell(String line) {
-        timeline.tell(world.nowNanos(), "*** " + line);
+    void log(String line) {
+        timeline.log(world.nowNanos(), "*** " + line);
     }
 
     void changed(long nowNanos, NodeProcess observer, MemberEvent event) {
         var member = event.member();
-        if (timeline.isHeard()) {
-            timeline.tell(nowNanos, observer + ": " + Wording.of(event));
+        if (timeline.isEnabled()) {
+            timeline.log(nowNanos, observer + ": " + TimelineText.of(event));
         }
-        var seen = new Seen(observer, member.name());
+        var observation = new Observation(observer, member.name());
         if (world.isSmall()) {
-            checkIncarnation(seen, event);
+            checkIncarnation(observation, event);
         }
         switch (event) {
-            case MemberDied _ -> died(nowNanos, seen);
+            case MemberDied _ -> died(nowNanos, observation);
             case MemberSuspected _ -> suspected(member);
-            case MemberJoined _, MemberForgotten _, MemberLeft _ -> wrongDeaths.remove(seen);
+            case MemberJoined _, MemberForgotten _, MemberLeft _ -> wrongDeaths.remove(observation);
             case MemberRecovered _, MemberUpdated _ -> {}
         }
         boolean ownDeath = event instanceof MemberDied && member.name().equals(observer.name());
@@ -110,14 +110,14 @@ final class Checker {
     }
 
     void noticed(long nowNanos, NodeProcess observer, Notice notice) {
-        if (timeline.isHeard()) {
-            timeline.tell(nowNanos, observer + ": " + Wording.of(notice));
+        if (timeline.isEnabled()) {
+            timeline.log(nowNanos, observer + ": " + TimelineText.of(notice));
         }
     }
 
     void received(long nowNanos, NodeProcess observer, Bytes payload) {
-        if (timeline.isHeard()) {
-            timeline.tell(nowNanos, observer + " was told " + payload.length() + " bytes");
+        if (timeline.isEnabled()) {
+            timeline.log(nowNanos, observer + " was told " + payload.length() + " bytes");
         }
     }
 
@@ -134,29 +134,35 @@ final class Checker {
     }
 
     /** Call this at intervals: finds states that have been wrong for too long. */
-    void look(long nowNanos) {
+    void checkPeriodically(long nowNanos) {
         world.running().forEach(this::checkBounds);
         long kept = bounds.correctionNanos(world.running().size());
         wrongDeaths.forEach(
-                (seen, since) -> {
-                    var subject = world.living(seen.name);
-                    if (subject == null || !seen.observer.isRunning()) {
+                (observation, since) -> {
+                    var subject = world.living(observation.name);
+                    if (subject == null || !observation.observer.isRunning()) {
                         return;
                     }
                     long calm =
                             Math.max(
                                     since,
-                                    Math.max(subject.disturbedNanos, seen.observer.disturbedNanos));
+                                    Math.max(
+                                            subject.disturbedNanos,
+                                            observation.observer.disturbedNanos));
                     require(
                             nowNanos - calm < kept,
-                            () -> seen.observer + " keeps " + seen.name + " dead, but it is alive");
+                            () ->
+                                    observation.observer
+                                            + " keeps "
+                                            + observation.name
+                                            + " dead, but it is alive");
                 });
     }
 
     void require(boolean holds, Supplier<String> claim) {
         if (!holds) {
             violations.add(claim.get());
-            timeline.tell(world.nowNanos(), "VIOLATION: " + claim.get());
+            timeline.log(world.nowNanos(), "VIOLATION: " + claim.get());
         }
     }
 
@@ -177,38 +183,38 @@ final class Checker {
                 () -> process + " remembers " + stats.remembered() + " addresses");
     }
 
-    private void checkIncarnation(Seen seen, MemberEvent event) {
+    private void checkIncarnation(Observation observation, MemberEvent event) {
         var member = event.member();
         if (event instanceof MemberForgotten) {
-            lastSeen.remove(seen);
+            lastSeen.remove(observation);
             return;
         }
-        var before = lastSeen.put(seen, member);
+        var before = lastSeen.put(observation, member);
         if (before != null && before.address().equals(member.address())) {
             require(
                     before.incarnation() <= member.incarnation(),
                     () ->
                             "%s saw the incarnation of %s go back from %d to %d"
                                     .formatted(
-                                            seen.observer,
-                                            seen.name,
+                                            observation.observer,
+                                            observation.name,
                                             before.incarnation(),
                                             member.incarnation()));
         }
     }
 
-    private void died(long nowNanos, Seen seen) {
-        var subject = world.living(seen.name);
+    private void died(long nowNanos, Observation observation) {
+        var subject = world.living(observation.name);
         if (subject == null) {
             return;
         }
         boolean disturbed =
-                world.nowNanos() - subject.disturbedNanos < bounds.calmNanos()
-                        || nowNanos - seen.observer.disturbedNanos < bounds.calmNanos();
-        if (!disturbed && world.network().isCalm()) {
+                world.nowNanos() - subject.disturbedNanos < bounds.settleNanos()
+                        || nowNanos - observation.observer.disturbedNanos < bounds.settleNanos();
+        if (!disturbed && world.network().isFullyConnected()) {
             falseDeaths++;
         }
-        wrongDeaths.put(seen, nowNanos);
+        wrongDeaths.put(observation, nowNanos);
     }
 
     private void suspected(Member member) {

@@ -42,16 +42,16 @@ final class Connection {
 
     void open(long nowNanos) {
         world.at(deadlineNanos, now -> fail(now, StreamFailure.TIMED_OUT));
-        shakeHands(nowNanos);
+        handshake(nowNanos);
     }
 
-    private void shakeHands(long nowNanos) {
+    private void handshake(long nowNanos) {
         var target = world.listener(to);
         if (target == null
                 || target.state() == NodeProcess.State.VANISHED
                 || !passes(opener, target)
                 || !passes(target, opener)) {
-            retry(nowNanos, this::shakeHands);
+            retry(nowNanos, this::handshake);
             return;
         }
         long there = world.network().delayNanos();
@@ -86,26 +86,26 @@ final class Connection {
         if (over) {
             return;
         }
-        var answer = target.request(nowNanos, opener.address(), message);
+        var response = target.request(nowNanos, opener.address(), message);
         if (message instanceof UserMessage) {
             over = true;
             return;
         }
         retryNanos = DATA_RETRY_NANOS;
-        answer(nowNanos, target, answer);
+        respond(nowNanos, target, response);
     }
 
-    private void answer(long nowNanos, NodeProcess target, Optional<StreamMessage> answer) {
+    private void respond(long nowNanos, NodeProcess target, Optional<StreamMessage> response) {
         if (!passes(target, opener)) {
-            retry(nowNanos, now -> answer(now, target, answer));
+            retry(nowNanos, now -> respond(now, target, response));
             return;
         }
-        answer.ifPresent(world::streamed);
+        response.ifPresent(world::streamed);
         long at = nowNanos + world.network().delayNanos();
-        if (answer.isEmpty()) {
+        if (response.isEmpty()) {
             world.at(at, now -> fail(now, StreamFailure.CLOSED));
         } else {
-            world.at(at, now -> succeed(now, answer.get()));
+            world.at(at, now -> succeed(now, response.get()));
         }
     }
 
@@ -113,7 +113,7 @@ final class Connection {
         return world.network().connects(from, target) && !world.network().loses();
     }
 
-    private void retry(long nowNanos, Agenda.Event step) {
+    private void retry(long nowNanos, EventHeap.Event step) {
         long at = nowNanos + retryNanos;
         retryNanos *= 2;
         if (!over && at < deadlineNanos) {
@@ -121,10 +121,10 @@ final class Connection {
         }
     }
 
-    private void succeed(long nowNanos, StreamMessage answer) {
+    private void succeed(long nowNanos, StreamMessage response) {
         if (end()) {
             opener.call(
-                    nowNanos, local -> opener.membership().streamAnswered(local, stream, answer));
+                    nowNanos, local -> opener.membership().streamAnswered(local, stream, response));
         }
     }
 

@@ -107,17 +107,17 @@ public final class Main {
                 LongStream.range(from, from + count)
                         .parallel()
                         .mapToObj(seed -> Scenario.run(seed, Timeline.SILENT))
-                        .peek(_ -> progress.tell(done.incrementAndGet() + " of " + count))
-                        .filter(outcome -> !outcome.isWell())
-                        .peek(this::tell)
+                        .peek(_ -> progress.show(done.incrementAndGet() + " of " + count))
+                        .filter(outcome -> !outcome.passed())
+                        .peek(this::printFailure)
                         .count();
-        progress.tell("");
+        progress.show("");
         out.println(count - failed + " of " + count + " seeds passed");
         return failed == 0 ? 0 : FAILED;
     }
 
-    private void tell(Scenario.Outcome outcome) {
-        progress.tell("");
+    private void printFailure(Scenario.Outcome outcome) {
+        progress.show("");
         out.println("seed " + outcome.seed() + ": " + outcome.violations().getFirst());
         out.println("  replay with: dev/sim replay " + outcome.seed());
     }
@@ -125,12 +125,12 @@ public final class Main {
     private int replay(long seed) {
         var outcome = Scenario.run(seed, Timeline.printing(out));
         out.println();
-        if (outcome.isWell()) {
+        if (outcome.passed()) {
             out.println("passed; converged after " + outcome.agreedNanos() / 1e9 + " s");
         } else {
             out.println("seed " + seed + " failed:");
             outcome.violations().forEach(violation -> out.println("  " + violation));
         }
-        return outcome.isWell() ? 0 : FAILED;
+        return outcome.passed() ? 0 : FAILED;
     }
 }

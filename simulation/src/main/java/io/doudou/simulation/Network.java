@@ -60,11 +60,11 @@ final class Network {
     }
 
     /** Opens this direction again. */
-    void mend(NodeProcess from, NodeProcess to) {
+    void restore(NodeProcess from, NodeProcess to) {
         cuts.remove(new Link(from.name(), to.name()));
     }
 
-    boolean isCalm() {
+    boolean isFullyConnected() {
         return !partitioned && cuts.isEmpty();
     }
 

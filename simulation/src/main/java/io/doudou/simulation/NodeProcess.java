@@ -35,8 +35,8 @@ final class NodeProcess {
     private final String name;
     private final Address address;
     private final Membership membership;
-    private final Agenda.Event wakeUp = this::wakeUp;
-    private final Queue<Agenda.Event> waiting = new ArrayDeque<>();
+    private final EventHeap.Event wakeUp = this::wakeUp;
+    private final Queue<EventHeap.Event> waiting = new ArrayDeque<>();
     private final long clockOffsetNanos;
     private final double clockRate;
 
@@ -80,7 +80,7 @@ final class NodeProcess {
                                 WireLimits.STANDARD,
                                 random.split(),
                                 world.repeats()),
-                        new Wires(),
+                        new SimulatedOutlet(),
                         random);
     }
 
@@ -136,13 +136,13 @@ final class NodeProcess {
     /** A request over a connection arrives. */
     Optional<StreamMessage> request(long now, Address from, StreamMessage message) {
         nowNanos = now;
-        var answer = membership.streamReceived(local(now), from, message);
+        var response = membership.streamReceived(local(now), from, message);
         schedule(now);
-        return answer;
+        return response;
     }
 
     /** Runs an event in this process: now, after a suspension, or never if it has ended. */
-    void call(long now, Agenda.Event inLocalTime) {
+    void call(long now, EventHeap.Event inLocalTime) {
         switch (state) {
             case RUNNING -> run(now, inLocalTime);
             case STANDING_STILL -> waiting.add(later -> run(later, inLocalTime));
@@ -150,15 +150,15 @@ final class NodeProcess {
         }
     }
 
-    void standStill() {
+    void suspend() {
         state = State.STANDING_STILL;
     }
 
-    void goOn(long now) {
+    void resume(long now) {
         state = State.RUNNING;
         disturbedNanos = now;
         while (!waiting.isEmpty() && isRunning()) {
-            waiting.remove().happen(now);
+            waiting.remove().run(now);
         }
         schedule(now);
     }
@@ -179,9 +179,9 @@ final class NodeProcess {
         return name;
     }
 
-    private void run(long now, Agenda.Event inLocalTime) {
+    private void run(long now, EventHeap.Event inLocalTime) {
         nowNanos = now;
-        inLocalTime.happen(local(now));
+        inLocalTime.run(local(now));
         schedule(now);
     }
 
@@ -214,7 +214,7 @@ final class NodeProcess {
     }
 
     /** Connects the membership with the simulation. */
-    private final class Wires implements Outlet {
+    private final class SimulatedOutlet implements Outlet {
 
         @Override
         public void send(Address to, byte[] packet) {

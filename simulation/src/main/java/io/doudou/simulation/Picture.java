@@ -51,14 +51,15 @@ final class Picture {
         var fast = new ArrayList<Line>();
         for (int i = 0; i < SIZES.size(); i++) {
             int size = SIZES.get(i);
-            progress.tell(size + " nodes ...");
-            var result = new Figures(1, Profile.STANDARD, LOSS, size, REPEATS).measure();
+            progress.show(size + " nodes ...");
+            var result =
+                    new ClusterMeasurements(1, Profile.STANDARD, LOSS, size, REPEATS).measure();
             slow.add(new Line(size + ", crash", COLORS.get(i), "", result.crash().curve()));
             slow.add(new Line(size + ", vanished", COLORS.get(i), DASHED, result.vanish().curve()));
             fast.add(new Line(size + ", leave", COLORS.get(i), "", result.leave().curve()));
             fast.add(new Line(size + ", join", COLORS.get(i), DASHED, result.join().curve()));
         }
-        progress.tell("");
+        progress.show("");
         int height = PANEL_TOP + PANEL_DISTANCE + PANEL_HEIGHT + 50;
         svg.format(
                 "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d'"
@@ -106,13 +107,13 @@ final class Picture {
 
     private void line(int top, double seconds, Line line) {
         svg.format("<path fill='none' stroke-width='1.8' stroke='%s'%s d='", line.color, line.dash);
-        int last = (int) Math.round(seconds / Figures.CURVE_STEP);
+        int last = (int) Math.round(seconds / ClusterMeasurements.CURVE_STEP);
         int step = Math.max(1, last / POINTS);
         for (int i = 0; i <= last; i += step) {
             svg.format(
                     "%s%.1f %.1f",
                     i == 0 ? "M" : "L",
-                    x(i * Figures.CURVE_STEP, seconds),
+                    x(i * ClusterMeasurements.CURVE_STEP, seconds),
                     top + PANEL_HEIGHT * (1 - line.curve[i]));
         }
         svg.format("'/>%n");

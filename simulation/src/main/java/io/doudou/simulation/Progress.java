@@ -9,7 +9,7 @@ interface Progress {
     Progress SILENT = text -> {};
 
     /** Shows the progress; an empty text removes the line. */
-    void tell(String text);
+    void show(String text);
 
     /** Prints to the terminal, if there is one. */
     @SuppressWarnings("SystemConsoleNull") // Null in runtime images without JLine.

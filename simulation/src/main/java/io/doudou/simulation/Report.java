@@ -10,7 +10,7 @@ import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the measurements of {@link Figures} beside the papers' predictions. */
+/** Prints the measurements of {@link ClusterMeasurements} beside the papers' predictions. */
 final class Report {
 
     /** The memory of one entry of a member list, as measured with 1,000 nodes. */
@@ -39,7 +39,7 @@ final class Report {
             long needed = (long) size * size * ROW_BYTES + SPARE_BYTES;
             if (needed > Runtime.getRuntime().maxMemory()) {
                 fit = false;
-                tellTooLarge(size, needed);
+                printTooLarge(size, needed);
             } else {
                 figures(size, 0);
                 if (size <= LOSSY_MAX) {
@@ -50,7 +50,7 @@ final class Report {
         return fit ? 0 : 1;
     }
 
-    private void tellTooLarge(int size, long needed) {
+    private void printTooLarge(int size, long needed) {
         out.format(
                 "%,d nodes need %.1f GB of heap, as each keeps a row of about %d bytes for each"
                         + " other; there are %.1f%n",
@@ -68,11 +68,12 @@ final class Report {
     }
 
     private void figures(int size, double loss) {
-        progress.tell(size + " nodes, loss " + loss + " ...");
-        var result = new Figures(1, Profile.STANDARD, loss, size, repeats(size)).measure();
-        progress.tell("");
+        progress.show(size + " nodes, loss " + loss + " ...");
+        var result =
+                new ClusterMeasurements(1, Profile.STANDARD, loss, size, repeats(size)).measure();
+        progress.show("");
         out.format("%,d nodes, %.0f %% loss%n", size, 100 * loss);
-        calm(result.calm());
+        printIdle(result.idle());
         out.format("  %48s %22s%n", "the first one knows", "all know");
         out.format("  %-24s %11s %11s %11s %11s%n", "after", "median", "p99", "median", "p99");
         spread("a crash of the process", result.crash());
@@ -83,27 +84,27 @@ final class Report {
         out.format("%n");
     }
 
-    private void calm(Figures.Calm calm) {
-        out.format("  converged %.2f s after the start phase%n", calm.formedSeconds());
+    private void printIdle(ClusterMeasurements.IdlePhase idle) {
+        out.format("  converged %.2f s after the start phase%n", idle.formedSeconds());
         out.format(
                 "  ten virtual minutes took %.1f s, and %.1f s of CPU%n",
-                calm.wallSeconds(), calm.cpuSeconds());
+                idle.wallSeconds(), idle.cpuSeconds());
         out.format(
                 "  in them %d false suspicions, %d false deaths%n",
-                calm.falseSuspicions(), calm.falseDeaths());
+                idle.falseSuspicions(), idle.falseDeaths());
         out.format(
                 "  at rest %.0f bytes of datagrams and %.0f of connections per node and second%n",
-                calm.packetBytes(), calm.streamBytes());
+                idle.packetBytes(), idle.streamBytes());
     }
 
-    private void spread(String what, Figures.Spread spread) {
+    private void spread(String what, ClusterMeasurements.Spread spread) {
         out.format(
                 "  %-24s %9.2f s %9.2f s %9.2f s %9.2f s%n",
                 what,
-                Figures.Spread.quantile(spread.first(), 0.5),
-                Figures.Spread.quantile(spread.first(), 0.99),
-                Figures.Spread.quantile(spread.all(), 0.5),
-                Figures.Spread.quantile(spread.all(), 0.99));
+                ClusterMeasurements.Spread.quantile(spread.first(), 0.5),
+                ClusterMeasurements.Spread.quantile(spread.first(), 0.99),
+                ClusterMeasurements.Spread.quantile(spread.all(), 0.5),
+                ClusterMeasurements.Spread.quantile(spread.all(), 0.99));
     }
 
     private void predictions(Predictions predictions) {

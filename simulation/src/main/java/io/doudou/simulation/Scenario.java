@@ -20,18 +20,18 @@ import java.util.random.RandomGenerator;
 final class Scenario {
 
     private static final Duration WARM_UP = Duration.ofSeconds(15);
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration STAYS_AGREED = Duration.ofSeconds(10);
     private static final int NODES_MIN = 3;
     private static final int NODES_MORE = 10;
-    private static final int TROUBLES_MIN = 2;
-    private static final int TROUBLES_MORE = 8;
+    private static final int FAULTS_MIN = 2;
+    private static final int FAULTS_MORE = 8;
     private static final double[] LOSSES = {0, 0.02, 0.05, 0.1};
 
     private final long seed;
     private final RandomGenerator random;
     private final World world;
-    private final Hostile hostile;
+    private final ForgingPeer hostile;
     private final NodeProcess first;
     private int nodes;
     private boolean healed;
@@ -50,7 +50,7 @@ final class Scenario {
      * @param agreedNanos from the end of all faults until all agreed
      */
     record Outcome(long seed, List<String> violations, int members, long agreedNanos) {
-        boolean isWell() {
+        boolean passed() {
             return violations.isEmpty();
         }
     }
@@ -59,7 +59,7 @@ final class Scenario {
         this.seed = seed;
         world = new World(seed, profile(seed), timeline);
         random = world.random();
-        hostile = new Hostile(world);
+        hostile = new ForgingPeer(world);
         hasNameServer = random.nextBoolean();
         first = world.start("node-0");
         nodes = 1;
@@ -84,107 +84,107 @@ final class Scenario {
         network.duplication = random.nextDouble() * 0.05;
         network.stragglers = random.nextDouble() * 0.02;
         int size = NODES_MIN + random.nextInt(NODES_MORE);
-        tell(
+        log(
                 String.format(
                         Locale.ROOT,
                         "%d nodes with %s; %.0f %% of all packets get lost, %.1f %% come twice,"
                                 + " %.1f %% take long",
                         size,
-                        Wording.of(world.profile()),
+                        TimelineText.of(world.profile()),
                         100 * network.loss,
                         100 * network.duplication,
                         100 * network.stragglers));
         for (int i = 1; i < size; i++) {
-            world.at(random.nextLong(WARM_UP.toNanos() / 2), now -> newcomer(now));
+            world.at(random.nextLong(WARM_UP.toNanos() / 2), now -> addNode(now));
         }
         runChecked(WARM_UP);
-        int troubles = TROUBLES_MIN + random.nextInt(TROUBLES_MORE);
-        for (int i = 0; i < troubles; i++) {
-            trouble();
+        int faults = FAULTS_MIN + random.nextInt(FAULTS_MORE);
+        for (int i = 0; i < faults; i++) {
+            injectFault();
             runChecked(Duration.ofMillis(random.nextLong(20_000)));
         }
         return heal();
     }
 
-    private void newcomer(long nowNanos) {
+    private void addNode(long nowNanos) {
         var name = "node-" + nodes++;
         var seed = world.members().isEmpty() ? first : world.randomMember();
         begin(nowNanos, world.start(name), seed.address());
     }
 
     private void begin(long nowNanos, NodeProcess process, Address seed) {
-        tell(process + " starts at " + Wording.of(process.address()));
+        log(process + " starts at " + TimelineText.of(process.address()));
         process.membership().seeds(List.of(seed));
         process.join(nowNanos, seed);
     }
 
     // ---- faults
 
-    private void trouble() {
+    private void injectFault() {
         long now = world.nowNanos();
         switch (random.nextInt(12)) {
-            case 0 -> lose(NodeProcess.State.ENDED, !hasNameServer);
-            case 1 -> lose(NodeProcess.State.VANISHED, !hasNameServer);
-            case 2, 3 -> lose(NodeProcess.State.ENDED, true);
-            case 4 -> standStill(now);
-            case 5, 6 -> part(now);
+            case 0 -> kill(NodeProcess.State.ENDED, !hasNameServer);
+            case 1 -> kill(NodeProcess.State.VANISHED, !hasNameServer);
+            case 2, 3 -> kill(NodeProcess.State.ENDED, true);
+            case 4 -> suspend(now);
+            case 5, 6 -> partition(now);
             case 7 -> cut(now);
-            case 8 -> loseMore(now);
+            case 8 -> raisePacketLoss(now);
             case 9 -> leave(now);
-            case 10 -> shoot(now);
+            case 10 -> sendHostilePackets(now);
             default -> change(now);
         }
     }
 
     /** A process ends; perhaps the node comes back, at the old or at a new address. */
-    private void lose(NodeProcess.State how, boolean comesBack) {
+    private void kill(NodeProcess.State how, boolean comesBack) {
         var process = world.randomMember();
         if (world.members().size() <= 2) {
             return;
         }
         var what = how == NodeProcess.State.ENDED ? " crashes" : " vanishes with its machine";
-        tell(process + what);
+        log(process + what);
         process.end(how);
         if (comesBack) {
             boolean moves = hasNameServer && random.nextBoolean();
             var address = moves ? world.newAddress() : process.address();
             long at = world.nowNanos() + seconds(20);
-            later(at, now -> comeBack(now, process.name(), address));
+            later(at, now -> restart(now, process.name(), address));
         }
     }
 
-    private void comeBack(long nowNanos, String name, Address address) {
+    private void restart(long nowNanos, String name, Address address) {
         if (!world.members().isEmpty()) {
             var seed = world.randomMember();
             begin(nowNanos, world.start(name, address), seed.address());
         }
     }
 
-    private void standStill(long nowNanos) {
+    private void suspend(long nowNanos) {
         var process = world.randomMember();
         if (world.members().size() <= 2) {
             return;
         }
-        tell(process + " stands still");
-        process.standStill();
-        later(nowNanos + seconds(60), now -> goOn(now, process));
+        log(process + " stands still");
+        process.suspend();
+        later(nowNanos + seconds(60), now -> resume(now, process));
     }
 
-    private void goOn(long nowNanos, NodeProcess process) {
+    private void resume(long nowNanos, NodeProcess process) {
         if (process.state() == NodeProcess.State.STANDING_STILL) {
-            tell(process + " goes on");
-            process.goOn(nowNanos);
+            log(process + " goes on");
+            process.resume(nowNanos);
         }
     }
 
-    private void part(long nowNanos) {
+    private void partition(long nowNanos) {
         world.processes().forEach(process -> process.group = random.nextInt(2));
-        tell("the network is partitioned: " + group(0) + " cannot reach " + group(1));
+        log("the network is partitioned: " + group(0) + " cannot reach " + group(1));
         world.network().partitioned = true;
         later(
                 nowNanos + seconds(90),
                 now -> {
-                    tell("the network is whole");
+                    log("the network is whole");
                     world.network().partitioned = false;
                     disturbAll(now);
                 });
@@ -197,28 +197,28 @@ final class Scenario {
     private void cut(long nowNanos) {
         var from = world.randomMember();
         var to = world.randomMember();
-        tell("nothing gets from " + from + " to " + to);
+        log("nothing gets from " + from + " to " + to);
         world.network().cut(from, to);
         from.disturbedNanos = Long.MAX_VALUE / 2;
         to.disturbedNanos = Long.MAX_VALUE / 2;
         later(
                 nowNanos + seconds(30),
                 now -> {
-                    tell("everything gets from " + from + " to " + to);
-                    world.network().mend(from, to);
+                    log("everything gets from " + from + " to " + to);
+                    world.network().restore(from, to);
                     disturbAll(now);
                 });
     }
 
-    private void loseMore(long nowNanos) {
+    private void raisePacketLoss(long nowNanos) {
         double before = world.network().loss;
-        tell("30 % of all packets get lost");
+        log("30 % of all packets get lost");
         world.network().loss = 0.3;
         disturbAll(Long.MAX_VALUE / 2);
         later(
                 nowNanos + seconds(30),
                 now -> {
-                    tell("less is lost");
+                    log("less is lost");
                     world.network().loss = before;
                     disturbAll(now);
                 });
@@ -229,38 +229,40 @@ final class Scenario {
         if (world.members().size() <= 2) {
             return;
         }
-        tell(process + " leaves");
+        log(process + " leaves");
         process.leave(nowNanos);
         world.at(nowNanos + seconds(5), _ -> process.end(NodeProcess.State.ENDED));
         if (!hasNameServer) {
-            later(nowNanos + seconds(60), now -> comeBack(now, process.name(), process.address()));
+            later(nowNanos + seconds(60), now -> restart(now, process.name(), process.address()));
         }
     }
 
-    private void shoot(long nowNanos) {
-        int shots = random.nextInt(100);
-        tell("an attacker sends " + shots + " hostile packets");
-        for (int i = 0; i < shots; i++) {
-            world.at(nowNanos + random.nextLong(Duration.ofSeconds(5).toNanos()), hostile::shoot);
+    private void sendHostilePackets(long nowNanos) {
+        int packets = random.nextInt(100);
+        log("an attacker sends " + packets + " hostile packets");
+        for (int i = 0; i < packets; i++) {
+            world.at(
+                    nowNanos + random.nextLong(Duration.ofSeconds(5).toNanos()),
+                    hostile::sendPacket);
         }
     }
 
     private void change(long nowNanos) {
         var process = world.randomMember();
-        tell(process + " changes its metadata");
+        log(process + " changes its metadata");
         process.updateMeta(nowNanos, Bytes.of("m".repeat(random.nextInt(400))));
         if (hasNameServer) {
-            newcomer(nowNanos);
+            addNode(nowNanos);
         }
     }
 
     /** Schedules an event, which is skipped if all faults have ended by then. */
-    private void later(long atNanos, Agenda.Event event) {
+    private void later(long atNanos, EventHeap.Event event) {
         world.at(
                 atNanos,
                 now -> {
                     if (!healed) {
-                        event.happen(now);
+                        event.run(now);
                     }
                 });
     }
@@ -272,10 +274,10 @@ final class Scenario {
         runChecked(Duration.ofSeconds(5));
         world.network().heal();
         for (var process : world.processes()) {
-            goOn(world.nowNanos(), process);
+            resume(world.nowNanos(), process);
         }
         healed = true;
-        tell("all trouble is over");
+        log("all trouble is over");
         disturbAll(world.nowNanos());
         if (hasNameServer) {
             lookUp();
@@ -294,13 +296,13 @@ final class Scenario {
         long since = world.nowNanos();
         while (world.nowNanos() < endNanos || allAgree()) {
             if (!allAgree()) {
-                since = world.nowNanos() + LOOK_INTERVAL.toNanos();
+                since = world.nowNanos() + CHECK_INTERVAL.toNanos();
             } else if (world.nowNanos() - since >= STAYS_AGREED.toNanos()) {
                 return since;
             }
-            runChecked(LOOK_INTERVAL);
+            runChecked(CHECK_INTERVAL);
         }
-        world.checker().require(false, () -> "members do not converge: " + beliefs());
+        world.checker().require(false, () -> "members do not converge: " + describeViews());
         return since;
     }
 
@@ -319,35 +321,35 @@ final class Scenario {
     }
 
     private boolean allAgree() {
-        var truth = truth();
-        return world.members().stream().allMatch(process -> belief(process).equals(truth));
+        var expected = expectedMembers();
+        return world.members().stream().allMatch(process -> viewOf(process).equals(expected));
     }
 
-    private Map<String, Address> truth() {
-        var truth = new TreeMap<String, Address>();
-        world.members().forEach(process -> truth.put(process.name(), process.address()));
-        return truth;
+    private Map<String, Address> expectedMembers() {
+        var expected = new TreeMap<String, Address>();
+        world.members().forEach(process -> expected.put(process.name(), process.address()));
+        return expected;
     }
 
-    private static Map<String, Address> belief(NodeProcess process) {
-        var belief = new TreeMap<String, Address>();
+    private static Map<String, Address> viewOf(NodeProcess process) {
+        var view = new TreeMap<String, Address>();
         for (var member : process.membership().members()) {
             if (member.isPresent()) {
-                belief.put(member.name(), member.address());
+                view.put(member.name(), member.address());
             }
         }
-        return belief;
+        return view;
     }
 
     /** Describes the wrong entries in the members' lists. */
-    private String beliefs() {
-        var text = new StringBuilder("members are " + truth().keySet());
+    private String describeViews() {
+        var text = new StringBuilder("members are " + expectedMembers().keySet());
         for (var process : world.members()) {
-            var belief = belief(process);
-            if (!belief.equals(truth())) {
+            var view = viewOf(process);
+            if (!view.equals(expectedMembers())) {
                 text.append("; ").append(process).append(" wrongly sees ").append(wrong(process));
-                var missing = new TreeSet<>(truth().keySet());
-                missing.removeAll(belief.keySet());
+                var missing = new TreeSet<>(expectedMembers().keySet());
+                missing.removeAll(view.keySet());
                 text.append(missing.isEmpty() ? "" : " and misses " + missing);
             }
         }
@@ -355,10 +357,10 @@ final class Scenario {
     }
 
     private List<String> wrong(NodeProcess process) {
-        var truth = truth();
+        var expected = expectedMembers();
         return process.membership().members().stream()
                 .filter(Member::isPresent)
-                .filter(member -> !member.address().equals(truth.get(member.name())))
+                .filter(member -> !member.address().equals(expected.get(member.name())))
                 .map(member -> member.name() + " " + member.status())
                 .sorted()
                 .toList();
@@ -367,9 +369,9 @@ final class Scenario {
     private void runChecked(Duration duration) {
         long end = world.nowNanos() + duration.toNanos();
         while (world.nowNanos() < end) {
-            world.runUntil(Math.min(end, world.nowNanos() + LOOK_INTERVAL.toNanos()));
-            if (world.network().isCalm()) {
-                world.checker().look(world.nowNanos());
+            world.runUntil(Math.min(end, world.nowNanos() + CHECK_INTERVAL.toNanos()));
+            if (world.network().isFullyConnected()) {
+                world.checker().checkPeriodically(world.nowNanos());
             }
         }
     }
@@ -382,7 +384,7 @@ final class Scenario {
         return random.nextLong(Duration.ofSeconds(max).toNanos());
     }
 
-    private void tell(String line) {
-        world.checker().tell(line);
+    private void log(String line) {
+        world.checker().log(line);
     }
 }

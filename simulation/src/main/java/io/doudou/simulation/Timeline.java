@@ -9,10 +9,10 @@ interface Timeline {
     /** Prints nothing. */
     Timeline SILENT = (nanos, line) -> {};
 
-    void tell(long nanos, String line);
+    void log(long nanos, String line);
 
     /** Whether lines are printed, and so worth creating. */
-    default boolean isHeard() {
+    default boolean isEnabled() {
         return this != SILENT;
     }
 

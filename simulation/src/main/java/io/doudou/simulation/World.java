@@ -42,7 +42,7 @@ final class World {
 
     private static final int PORT = 7946;
 
-    private final Agenda agenda = new Agenda();
+    private final EventHeap events = new EventHeap();
     private final RandomGenerator random;
     private final Network network;
     private final Checker checker;
@@ -147,8 +147,8 @@ final class World {
         return listeners.get(address);
     }
 
-    void at(long atNanos, Agenda.Event event) {
-        agenda.add(Math.max(atNanos, nowNanos), event);
+    void at(long atNanos, EventHeap.Event event) {
+        events.add(Math.max(atNanos, nowNanos), event);
     }
 
     void run(Duration duration) {
@@ -156,9 +156,9 @@ final class World {
     }
 
     void runUntil(long endNanos) {
-        while (agenda.nextNanos() <= endNanos) {
-            nowNanos = agenda.nextNanos();
-            agenda.take().happen(nowNanos);
+        while (events.nextNanos() <= endNanos) {
+            nowNanos = events.nextNanos();
+            events.take().run(nowNanos);
         }
         nowNanos = endNanos;
     }
@@ -183,15 +183,15 @@ final class World {
     /** Counts the bytes of one side of a connection. */
     void streamed(StreamMessage message) {
         if (message instanceof PushPull(var _, var nodes, var _) && !isSmall()) {
-            streamBytes += (long) nodes.size() * lineBytes(nodes.getFirst());
+            streamBytes += (long) nodes.size() * nodeStateBytes(nodes.getFirst());
         } else {
             streamBytes += streams.sealRequest(message).length;
         }
     }
 
     /** Entries differ little in size, so large simulations measure only one. */
-    private int lineBytes(NodeState line) {
-        return streams.sealRequest(new PushPull(false, List.of(line), Bytes.NIL)).length;
+    private int nodeStateBytes(NodeState nodeState) {
+        return streams.sealRequest(new PushPull(false, List.of(nodeState), Bytes.NIL)).length;
     }
 
     /** Whether the simulation is small enough to check everything. */

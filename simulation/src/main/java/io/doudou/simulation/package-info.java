@@ -6,8 +6,8 @@
  * io.doudou.simulation.NodeProcess processes} that communicate over a {@link
  * io.doudou.simulation.Network}. A {@link io.doudou.simulation.Scenario} causes faults while a
  * {@link io.doudou.simulation.Checker} checks invariants, then ends them and demands agreement.
- * {@link io.doudou.simulation.Figures} measures how fast changes spread. Not shipped; sees {@code
- * gossip}. Begin with {@code World}.
+ * {@link io.doudou.simulation.ClusterMeasurements} measures how fast changes spread. Not shipped;
+ * uses {@code gossip}. Begin with {@code World}.
  */
 @NullMarked
 package io.doudou.simulation;

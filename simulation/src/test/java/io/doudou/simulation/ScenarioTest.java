@@ -17,7 +17,7 @@ class ScenarioTest {
                 LongStream.range(0, SEEDS)
                         .parallel()
                         .mapToObj(seed -> Scenario.run(seed, Timeline.SILENT))
-                        .filter(outcome -> !outcome.isWell())
+                        .filter(outcome -> !outcome.passed())
                         .map(
                                 outcome ->
                                         "dev/sim replay "

@@ -29,12 +29,13 @@ final class Contexts {
      * else the caller that the scope names.
      */
     static Context parent(CallScope scope) {
-        var here = Context.current();
-        var caller = W3C.extract(Context.root(), scope, Fields.HERE);
-        var mine = Span.fromContext(here).getSpanContext();
-        var theirs = Span.fromContext(caller).getSpanContext();
-        var isOfThisThread = !theirs.isValid() || mine.getTraceId().equals(theirs.getTraceId());
-        return mine.isValid() && isOfThisThread ? here : withBaggage(caller, scope);
+        var current = Context.current();
+        var caller = W3C.extract(Context.root(), scope, ScopeGetter.HERE);
+        var currentSpan = Span.fromContext(current).getSpanContext();
+        var callerSpan = Span.fromContext(caller).getSpanContext();
+        var isOfThisThread =
+                !callerSpan.isValid() || currentSpan.getTraceId().equals(callerSpan.getTraceId());
+        return currentSpan.isValid() && isOfThisThread ? current : withBaggage(caller, scope);
     }
 
     private static Context withBaggage(Context context, CallScope scope) {
@@ -53,30 +54,30 @@ final class Contexts {
     }
 
     /** The call scope with the span of the context. */
-    static CallScope scope(Context context, CallScope around) {
-        var fields = new HashMap<String, String>(4);
-        W3C.inject(context, fields, (carrier, name, value) -> fields.put(name, value));
+    static CallScope scope(Context context, CallScope outer) {
+        var headers = new HashMap<String, String>(4);
+        W3C.inject(context, headers, (carrier, name, value) -> headers.put(name, value));
         return new CallScope(
-                        around.requestId(),
-                        around.deadlineNanos(),
-                        Optional.ofNullable(fields.get("traceparent")),
-                        Optional.ofNullable(fields.get("tracestate")),
-                        metadata(context, around))
-                .with(around.caller());
+                        outer.requestId(),
+                        outer.deadlineNanos(),
+                        Optional.ofNullable(headers.get("traceparent")),
+                        Optional.ofNullable(headers.get("tracestate")),
+                        metadata(context, outer))
+                .with(outer.caller());
     }
 
-    private static Map<String, String> metadata(Context context, CallScope around) {
+    private static Map<String, String> metadata(Context context, CallScope outer) {
         var baggage = Baggage.fromContext(context);
         if (baggage.isEmpty()) {
-            return around.metadata();
+            return outer.metadata();
         }
-        var all = new HashMap<>(around.metadata());
+        var all = new HashMap<>(outer.metadata());
         baggage.forEach((name, entry) -> all.put(name, entry.getValue()));
         return Map.copyOf(all);
     }
 
     /** Reads {@code traceparent} and {@code tracestate} from a call scope. */
-    private enum Fields implements TextMapGetter<CallScope> {
+    private enum ScopeGetter implements TextMapGetter<CallScope> {
         HERE;
 
         @Override

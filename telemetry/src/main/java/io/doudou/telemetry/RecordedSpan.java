@@ -28,15 +28,15 @@ final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
     private final Optional<String> rpc;
 
     private final AtomicBoolean failed = new AtomicBoolean();
-    private volatile boolean answered;
-    private volatile boolean explained;
+    private volatile boolean hasResponse;
+    private volatile boolean hasErrorType;
 
-    RecordedSpan(Span span, Context context, CallScope scope, Facts facts) {
+    RecordedSpan(Span span, Context context, CallScope scope, SpanDescription description) {
         this.span = span;
         this.context = context;
         this.scope = scope;
-        this.kind = facts.kind();
-        this.rpc = Optional.ofNullable(facts.attributes().get(Names.RPC_SYSTEM));
+        this.kind = description.kind();
+        this.rpc = Optional.ofNullable(description.attributes().get(AttributeKeys.RPC_SYSTEM));
     }
 
     @Override
@@ -50,13 +50,14 @@ final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
     }
 
     @Override
-    public void answered(int answer) {
-        answered = true;
-        span.setAttribute(Names.STATUS, (long) answer);
-        var status = rpc.map(system -> RpcStatus.of(system, answer));
-        status.ifPresent(name -> span.setAttribute(Names.RPC_STATUS, name));
-        if (isError(answer) && !explained) {
-            span.setAttribute(Names.ERROR_TYPE, status.orElse(Integer.toString(answer)));
+    public void answered(int httpStatus) {
+        hasResponse = true;
+        span.setAttribute(AttributeKeys.STATUS, (long) httpStatus);
+        var status = rpc.map(system -> RpcStatus.of(system, httpStatus));
+        status.ifPresent(name -> span.setAttribute(AttributeKeys.RPC_STATUS, name));
+        if (isError(httpStatus) && !hasErrorType) {
+            span.setAttribute(
+                    AttributeKeys.ERROR_TYPE, status.orElse(Integer.toString(httpStatus)));
             span.setStatus(StatusCode.ERROR);
         }
     }
@@ -67,39 +68,39 @@ final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
             return;
         }
         if (failure instanceof Fault fault) {
-            refused(fault);
+            recordFault(fault);
         } else if (isCancelled(failure)) {
-            span.setAttribute(Names.CANCELLED, true);
+            span.setAttribute(AttributeKeys.CANCELLED, true);
         } else {
-            broken(failure);
+            recordException(failure);
         }
     }
 
     /** A fault is a response: its status tells whether it is an error. */
-    private void refused(Fault fault) {
-        span.setAttribute(Names.FAULT_CODE, fault.code());
+    private void recordFault(Fault fault) {
+        span.setAttribute(AttributeKeys.FAULT_CODE, fault.code());
         if (isError(fault.status())) {
-            explained = true;
-            span.setAttribute(Names.ERROR_TYPE, fault.code());
+            hasErrorType = true;
+            span.setAttribute(AttributeKeys.ERROR_TYPE, fault.code());
             span.setStatus(StatusCode.ERROR, fault.detail());
         }
     }
 
-    private void broken(Throwable failure) {
-        explained = true;
+    private void recordException(Throwable failure) {
+        hasErrorType = true;
         span.recordException(failure);
-        span.setAttribute(Names.ERROR_TYPE, failure.getClass().getName());
+        span.setAttribute(AttributeKeys.ERROR_TYPE, failure.getClass().getName());
         span.setStatus(StatusCode.ERROR);
     }
 
     /** Whether the caller cancelled; for a client, only after a response, else the call failed. */
     private boolean isCancelled(Throwable failure) {
         return (failure instanceof Cancelled || failure instanceof InterruptedException)
-                && (isServed() || answered);
+                && (isServed() || hasResponse);
     }
 
-    private boolean isError(int answer) {
-        return answer >= (isServed() ? 500 : 400);
+    private boolean isError(int httpStatus) {
+        return httpStatus >= (isServed() ? 500 : 400);
     }
 
     private boolean isServed() {

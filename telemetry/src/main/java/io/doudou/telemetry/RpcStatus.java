@@ -10,7 +10,7 @@ final class RpcStatus {
     /**
      * The status in the terms of the protocol.
      *
-     * @param system the protocol, as {@link Names#RPC_SYSTEM} says
+     * @param system the protocol, as {@link AttributeKeys#RPC_SYSTEM} says
      * @param status as a status of HTTP
      */
     static String of(String system, int status) {

@@ -45,7 +45,7 @@ public final class Telemetry implements Tracing {
     @Override
     public Tracing.Span begin(Work work) {
         var parent = Contexts.parent(CallScope.current());
-        return begin(Facts.of(work, Contexts.isLocal(parent)), parent);
+        return begin(SpanDescription.of(work, Contexts.isLocal(parent)), parent);
     }
 
     @Override
@@ -54,30 +54,30 @@ public final class Telemetry implements Tracing {
     }
 
     private RecordedSpan begin(String name, Map<String, String> attributes) {
-        var known = Attributes.builder();
-        attributes.forEach((key, value) -> known.put(key, value));
-        var facts = new Facts(name, SpanKind.CLIENT, known.build());
-        return begin(facts, Contexts.parent(CallScope.current()));
+        var builder = Attributes.builder();
+        attributes.forEach((key, value) -> builder.put(key, value));
+        var description = new SpanDescription(name, SpanKind.CLIENT, builder.build());
+        return begin(description, Contexts.parent(CallScope.current()));
     }
 
-    private RecordedSpan begin(Facts facts, Context parent) {
+    private RecordedSpan begin(SpanDescription description, Context parent) {
         var span =
-                tracer().spanBuilder(facts.name())
-                        .setSpanKind(facts.kind())
+                tracer().spanBuilder(description.name())
+                        .setSpanKind(description.kind())
                         .setParent(parent)
-                        .setAllAttributes(facts.attributes())
+                        .setAllAttributes(description.attributes())
                         .startSpan();
         var context = parent.with(span);
         var scope = Contexts.scope(context, CallScope.current());
-        return new RecordedSpan(span, context, scope, facts);
+        return new RecordedSpan(span, context, scope, description);
     }
 
     private Tracer tracer() {
-        var known = tracer;
-        if (known == null) {
-            known = source.get().getTracer(SCOPE);
-            tracer = known;
+        var cached = tracer;
+        if (cached == null) {
+            cached = source.get().getTracer(SCOPE);
+            tracer = cached;
         }
-        return known;
+        return cached;
     }
 }

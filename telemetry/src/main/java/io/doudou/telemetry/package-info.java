@@ -3,9 +3,9 @@
  * makes, messages that it publishes and receives.
  *
  * <p>The {@link io.doudou.call.CallScope} holds the incoming and outgoing trace, so no protocol is
- * decoded or encoded here. Sees {@code http} and the API of OpenTelemetry; the program adds the SDK
- * and an exporter. Begin with {@link io.doudou.telemetry.Telemetry}, then {@code Facts}, which
- * defines the content of a span.
+ * decoded or encoded here. Uses {@code http} and the API of OpenTelemetry; the program adds the SDK
+ * and an exporter. Begin with {@link io.doudou.telemetry.Telemetry}, then {@code SpanDescription},
+ * which defines the content of a span.
  */
 @NullMarked
 package io.doudou.telemetry;

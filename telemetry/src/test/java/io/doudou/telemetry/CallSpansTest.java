@@ -66,12 +66,12 @@ class CallSpansTest {
 
     @Test
     void aCallThroughTwoServicesIsOneTrace() throws Exception {
-        var behind = callerOf(greeter(), "http");
-        var client = behind.client("greeter");
+        var middle = callerOf(greeter(), "http");
+        var client = middle.client("greeter");
         var front = new Greeter(name -> Greeter.hello(client, name) + "!");
-        behind.serve(front.routes().named("front")).start();
+        middle.serve(front.routes().named("front")).start();
 
-        assertThat(get(behind, "/hello/John?secret=1").body()).isEqualTo("\"Hello John!\"");
+        assertThat(get(middle, "/hello/John?secret=1").body()).isEqualTo("\"Hello John!\"");
 
         var spans = recorder.spans(3);
         assertChain(spans, SERVER, CLIENT, SERVER);
@@ -80,16 +80,19 @@ class CallSpansTest {
                 .extracting(SpanData::getName)
                 .containsExactly("GET /hello/{name}", "GET greeter/Hello", "GET /hello/{name}");
         assertThat(spans)
-                .allMatch(span -> Long.valueOf(200).equals(span.getAttributes().get(Names.STATUS)))
+                .allMatch(
+                        span ->
+                                Long.valueOf(200)
+                                        .equals(span.getAttributes().get(AttributeKeys.STATUS)))
                 .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.UNSET)
                 .noneMatch(span -> span.getAttributes().toString().contains("secret"));
-        var asked = spans.get(1).getAttributes();
-        assertThat(asked.get(Names.SERVICE)).isEqualTo("greeter");
-        assertThat(asked.get(Names.SERVER)).isEqualTo("127.0.0.1");
-        assertThat(asked.get(Names.URL)).endsWith("/hello/John");
+        var clientSpan = spans.get(1).getAttributes();
+        assertThat(clientSpan.get(AttributeKeys.SERVICE)).isEqualTo("greeter");
+        assertThat(clientSpan.get(AttributeKeys.SERVER)).isEqualTo("127.0.0.1");
+        assertThat(clientSpan.get(AttributeKeys.URL)).endsWith("/hello/John");
         var served = spans.get(2).getAttributes();
-        assertThat(served.get(Names.ROUTE)).isEqualTo("/hello/{name}");
-        assertThat(served.get(Names.PATH)).isEqualTo("/hello/John");
+        assertThat(served.get(AttributeKeys.ROUTE)).isEqualTo("/hello/{name}");
+        assertThat(served.get(AttributeKeys.PATH)).isEqualTo("/hello/John");
     }
 
     @Test
@@ -149,7 +152,7 @@ class CallSpansTest {
                                 ? List.of("OK", "OK", "NOT_FOUND", "NOT_FOUND")
                                 : List.of("200", "200", "404", "404"));
         assertThat(spans.subList(2, 4))
-                .extracting(span -> span.getAttributes().get(Names.FAULT_CODE))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
                 .containsOnly("greeter.unknown");
     }
 
@@ -161,10 +164,10 @@ class CallSpansTest {
         var spans = recorder.spans(4);
         assertChain(spans.subList(0, 2), CLIENT, SERVER);
         assertChain(spans.subList(2, 4), CLIENT, SERVER);
-        assertThat(spans.get(0).getAttributes().get(Names.STATUS)).isEqualTo(503);
-        assertThat(spans.get(0).getAttributes().get(Names.RESENT)).isNull();
-        assertThat(spans.get(2).getAttributes().get(Names.STATUS)).isEqualTo(200);
-        assertThat(spans.get(2).getAttributes().get(Names.RESENT)).isEqualTo(1);
+        assertThat(spans.get(0).getAttributes().get(AttributeKeys.STATUS)).isEqualTo(503);
+        assertThat(spans.get(0).getAttributes().get(AttributeKeys.RESEND_COUNT)).isNull();
+        assertThat(spans.get(2).getAttributes().get(AttributeKeys.STATUS)).isEqualTo(200);
+        assertThat(spans.get(2).getAttributes().get(AttributeKeys.RESEND_COUNT)).isEqualTo(1);
     }
 
     @Test
@@ -174,15 +177,18 @@ class CallSpansTest {
 
         var spans = recorder.spans(2);
         assertThat(spans)
-                .allMatch(span -> Long.valueOf(404).equals(span.getAttributes().get(Names.STATUS)))
-                .extracting(span -> span.getAttributes().get(Names.FAULT_CODE))
+                .allMatch(
+                        span ->
+                                Long.valueOf(404)
+                                        .equals(span.getAttributes().get(AttributeKeys.STATUS)))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
                 .containsOnly("greeter.unknown");
         // For the server it is a response like any other.
         assertThat(spans)
                 .extracting(span -> span.getStatus().getStatusCode())
                 .containsExactly(StatusCode.ERROR, StatusCode.UNSET);
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(Names.ERROR_TYPE))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.ERROR_TYPE))
                 .containsExactly("greeter.unknown", null);
     }
 
@@ -192,8 +198,8 @@ class CallSpansTest {
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
-        assertThat(served.getAttributes().get(Names.STATUS)).isEqualTo(500);
-        assertThat(served.getAttributes().get(Names.ERROR_TYPE))
+        assertThat(served.getAttributes().get(AttributeKeys.STATUS)).isEqualTo(500);
+        assertThat(served.getAttributes().get(AttributeKeys.ERROR_TYPE))
                 .isEqualTo("java.lang.IllegalStateException");
         assertThat(served.getEvents()).hasSize(1);
     }
@@ -205,10 +211,10 @@ class CallSpansTest {
         gone.close();
         assertThatThrownBy(() -> Greeter.hello(client, "John")).isInstanceOf(Unreachable.class);
 
-        var asked = recorder.spans(1).getFirst();
-        assertThat(asked.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
-        assertThat(asked.getAttributes().get(Names.STATUS)).isNull();
-        assertThat(asked.getAttributes().get(Names.ERROR_TYPE))
+        var clientSpan = recorder.spans(1).getFirst();
+        assertThat(clientSpan.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
+        assertThat(clientSpan.getAttributes().get(AttributeKeys.STATUS)).isNull();
+        assertThat(clientSpan.getAttributes().get(AttributeKeys.ERROR_TYPE))
                 .isEqualTo("io.doudou.fault.Unreachable");
     }
 
@@ -232,8 +238,8 @@ class CallSpansTest {
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getName()).isEqualTo("GET");
-        assertThat(served.getAttributes().get(Names.ROUTE)).isNull();
-        assertThat(served.getAttributes().get(Names.FAULT_CODE)).isEqualTo("route.unknown");
+        assertThat(served.getAttributes().get(AttributeKeys.ROUTE)).isNull();
+        assertThat(served.getAttributes().get(AttributeKeys.FAULT_CODE)).isEqualTo("route.unknown");
     }
 
     @Test

@@ -58,13 +58,13 @@ final class Greeter {
         return switch (name) {
             case "nobody" -> throw new Fault(404, "greeter.unknown", "There is nobody.");
             case "bug" -> throw new IllegalStateException("a bug");
-            case "patience" -> patience();
+            case "patience" -> busyOnce();
             default -> Response.json(TEXT, greeting.apply(name));
         };
     }
 
     /** Refuses the first time. */
-    private Response patience() {
+    private Response busyOnce() {
         if (busy.getAndDecrement() > 0) {
             throw new Fault(503, "greeter.busy", "Not now.");
         }

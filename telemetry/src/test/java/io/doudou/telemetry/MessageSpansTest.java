@@ -41,10 +41,10 @@ class MessageSpansTest {
                 .extracting(SpanData::getName)
                 .containsExactly("publish orders", "process orders");
         for (var span : spans) {
-            assertThat(span.getAttributes().get(Names.BROKER)).isEqualTo(broker);
-            assertThat(span.getAttributes().get(Names.TOPIC)).isEqualTo("orders");
+            assertThat(span.getAttributes().get(AttributeKeys.BROKER)).isEqualTo(broker);
+            assertThat(span.getAttributes().get(AttributeKeys.TOPIC)).isEqualTo("orders");
         }
-        assertThat(spans.get(1).getAttributes().get(Names.QUEUE)).isEqualTo("billing");
+        assertThat(spans.get(1).getAttributes().get(AttributeKeys.QUEUE)).isEqualTo("billing");
     }
 
     /** The brokers under test, and how each encodes message headers. */
@@ -87,7 +87,7 @@ class MessageSpansTest {
         var spans = recorder.spans(2);
         assertDelivered(spans);
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(Names.BROKER))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.BROKER))
                 .containsExactly(kind.broker, kind.broker);
     }
 
@@ -110,7 +110,7 @@ class MessageSpansTest {
         assertDelivered(List.of(spans.get(0), spans.get(1)));
         assertDelivered(List.of(spans.get(0), spans.get(2)));
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(Names.DELIVERY))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.DELIVERY))
                 .containsExactly(null, 1L, 2L);
         assertThat(spans)
                 .extracting(span -> span.getStatus().getStatusCode())

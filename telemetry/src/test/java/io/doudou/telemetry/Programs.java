@@ -17,15 +17,15 @@ final class Programs implements AutoCloseable {
 
     /** An application that is not started yet. */
     Application program(Map<String, String> environment) {
-        return closing(silent(environment)).tracing(Telemetry.of(recorder.sdk()));
+        return closing(application(environment)).tracing(Telemetry.of(recorder.sdk()));
     }
 
     /** An application that finds its tracing through the service loader. */
-    Application foundByItself(Routes routes) {
-        return silent(Map.of()).serve(routes).start();
+    Application withDiscoveredTracing(Routes routes) {
+        return application(Map.of()).serve(routes).start();
     }
 
-    private static Application silent(Map<String, String> environment) {
+    private static Application application(Map<String, String> environment) {
         return Application.onFreePort(
                 Settings.load(new String[0], environment, Path.of("no-such-folder")));
     }

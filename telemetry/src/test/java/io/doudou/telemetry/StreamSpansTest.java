@@ -59,7 +59,7 @@ class StreamSpansTest {
 
         assertThat(pair())
                 .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.UNSET)
-                .allMatch(span -> span.getAttributes().get(Names.CANCELLED) == null);
+                .allMatch(span -> span.getAttributes().get(AttributeKeys.CANCELLED) == null);
     }
 
     @ParameterizedTest
@@ -73,15 +73,18 @@ class StreamSpansTest {
 
         assertThat(pair())
                 .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.UNSET)
-                .allMatch(span -> Boolean.TRUE.equals(span.getAttributes().get(Names.CANCELLED)));
+                .allMatch(
+                        span ->
+                                Boolean.TRUE.equals(
+                                        span.getAttributes().get(AttributeKeys.CANCELLED)));
     }
 
     @Test
     void theReadersDeadlineStillEndsAStream() throws Exception {
         var client = client("http");
-        var hurry = CallScope.NONE.within(Duration.ofMillis(200), Ticker.system());
+        var deadline = CallScope.NONE.within(Duration.ofMillis(200), Ticker.system());
         try (var numbers = Greeter.count(client, 0)) {
-            assertThatThrownBy(() -> hurry.call(numbers::next))
+            assertThatThrownBy(() -> deadline.call(numbers::next))
                     .isInstanceOf(ServiceException.class);
         }
 
@@ -97,7 +100,7 @@ class StreamSpansTest {
         }
 
         assertThat(pair())
-                .extracting(span -> span.getAttributes().get(Names.FAULT_CODE))
+                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
                 .containsOnly("count.unlucky");
     }
 }

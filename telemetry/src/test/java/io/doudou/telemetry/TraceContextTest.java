@@ -39,7 +39,7 @@ class TraceContextTest {
     private final HttpClient http = programs.closing(HttpClient.newHttpClient());
 
     /** An application that responds with the trace that its handler sees. */
-    private Application telling() {
+    private Application traceEcho() {
         return programs.program(Map.of())
                 .serve(new Greeter(name -> CallScope.current().traceParent().orElse("")).routes())
                 .start();
@@ -60,7 +60,7 @@ class TraceContextTest {
 
     @Test
     void aTraceFromElsewhereGoesOnAndItsStateToo() throws Exception {
-        var seen = get(telling(), "traceparent", SAMPLED, "tracestate", "vendor=1");
+        var seen = get(traceEcho(), "traceparent", SAMPLED, "tracestate", "vendor=1");
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getTraceId()).isEqualTo(TRACE);
@@ -73,19 +73,19 @@ class TraceContextTest {
     @Test
     void theMetadataOfACallerOfGoMicroNamesItsTrace() throws Exception {
         var request =
-                HttpRequest.newBuilder(URI.create(telling().address() + "/"))
+                HttpRequest.newBuilder(URI.create(traceEcho().address() + "/"))
                         .header("Content-Type", "application/json")
                         .header("Micro-Endpoint", "Greeter.Hello")
                         .header("Traceparent", SAMPLED)
                         .POST(BodyPublishers.ofString("{\"name\":\"John\"}"))
                         .build();
-        var answer = http.send(request, BodyHandlers.ofString());
+        var response = http.send(request, BodyHandlers.ofString());
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getName()).isEqualTo("Greeter/Hello");
         assertThat(served.getTraceId()).isEqualTo(TRACE);
         assertThat(served.getParentSpanId()).isEqualTo(CALLER);
-        assertThat(answer.body()).contains(header(served));
+        assertThat(response.body()).contains(header(served));
     }
 
     @Test
@@ -118,7 +118,7 @@ class TraceContextTest {
                 ""
             })
     void aBrokenTraceIsIgnoredAndANewOneBegins(String header) throws Exception {
-        var seen = get(telling(), "traceparent", header, "tracestate", "vendor=1");
+        var seen = get(traceEcho(), "traceparent", header, "tracestate", "vendor=1");
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getParentSpanContext().isValid()).isFalse();
@@ -129,13 +129,13 @@ class TraceContextTest {
 
     @Test
     void anEndlessTraceHeaderIsIgnored() throws Exception {
-        get(telling(), "traceparent", SAMPLED + "-" + "x".repeat(4000));
+        get(traceEcho(), "traceparent", SAMPLED + "-" + "x".repeat(4000));
         assertThat(recorder.spans(1).getFirst().getTraceId()).isNotEqualTo(TRACE);
     }
 
     @Test
     void anImpossibleStateIsLeftOutAndTheTraceGoesOn() throws Exception {
-        get(telling(), "traceparent", SAMPLED, "tracestate", "=,".repeat(1000));
+        get(traceEcho(), "traceparent", SAMPLED, "tracestate", "=,".repeat(1000));
 
         var served = recorder.spans(1).getFirst();
         assertThat(served.getTraceId()).isEqualTo(TRACE);
@@ -144,20 +144,20 @@ class TraceContextTest {
 
     @Test
     void anUnsampledTraceStaysUnsampled() throws Exception {
-        var telling = telling();
-        var seen = TraceParent.parse(get(telling, "traceparent", NOT_SAMPLED)).orElseThrow();
+        var traceEcho = traceEcho();
+        var seen = TraceParent.parse(get(traceEcho, "traceparent", NOT_SAMPLED)).orElseThrow();
         assertThat(seen.traceId()).isEqualTo(TRACE);
         assertThat(seen.flags()).isEqualTo("00");
 
-        get(telling, "traceparent", SAMPLED);
+        get(traceEcho, "traceparent", SAMPLED);
         recorder.spans(1);
         assertThat(recorder.isEmpty()).isTrue();
     }
 
     @Test
     void aSpanOfTheProgramIsBetweenTheRequestAndTheCallsItMakes() throws Exception {
-        var told = telling();
-        var front = programs.program(Map.of("GREETER", told.address()));
+        var downstream = traceEcho();
+        var front = programs.program(Map.of("GREETER", downstream.address()));
         var client = front.client("greeter");
         var tracer = recorder.sdk().getTracer("program");
         var work =
@@ -182,11 +182,11 @@ class TraceContextTest {
 
     @Test
     void metadataIsBaggageAndBaggageIsMetadata() throws Exception {
-        var told =
+        var downstream =
                 programs.program(Map.of())
                         .serve(new Greeter(name -> CallScope.current().metadata() + "").routes())
                         .start();
-        var front = programs.program(Map.of("GREETER", told.address()));
+        var front = programs.program(Map.of("GREETER", downstream.address()));
         var client = front.client("greeter");
         var work =
                 new Greeter(
@@ -202,10 +202,10 @@ class TraceContextTest {
     }
 
     @Test
-    void theJarAloneRecordsIntoWhatIsGlobal() throws Exception {
+    void theJarAloneRecordsToGlobalOpenTelemetry() throws Exception {
         GlobalOpenTelemetry.resetForTest();
         GlobalOpenTelemetry.set(recorder.sdk());
-        try (var program = programs.foundByItself(new Greeter().routes())) {
+        try (var program = programs.withDiscoveredTracing(new Greeter().routes())) {
             get(program, "User-Agent", "me");
             assertThat(recorder.spans(1).getFirst().getName()).isEqualTo("GET /hello/{name}");
         } finally {
@@ -214,10 +214,10 @@ class TraceContextTest {
     }
 
     @Test
-    void withoutAnSdkATraceIsHandedOnAsItCame() throws Exception {
+    void withoutAnSdkATraceIsPropagatedUnchanged() throws Exception {
         GlobalOpenTelemetry.resetForTest();
-        var telling = new Greeter(name -> CallScope.current().traceParent().orElse("none"));
-        try (var program = programs.foundByItself(telling.routes())) {
+        var traceEcho = new Greeter(name -> CallScope.current().traceParent().orElse("none"));
+        try (var program = programs.withDiscoveredTracing(traceEcho.routes())) {
             assertThat(get(program, "traceparent", SAMPLED)).isEqualTo(SAMPLED);
             assertThat(get(program, "User-Agent", "me")).isEqualTo("none");
         } finally {

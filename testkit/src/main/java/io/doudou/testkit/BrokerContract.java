@@ -156,7 +156,7 @@ public abstract class BrokerContract {
 
     @Test
     void theMembersOfAQueueShareItsMessages() throws Exception {
-        var members = new Gathered(delivery -> {});
+        var members = new CollectingReceiver(delivery -> {});
         subscribe("orders", Terms.queue("billing"), members);
         subscribe("orders", Terms.queue("billing"), members);
         publish(200);
@@ -168,7 +168,7 @@ public abstract class BrokerContract {
     void twoQueuesAndASubscriptionEachGetEveryMessage() throws Exception {
         var alone = subscribe("orders", Terms.alone());
         var billing = subscribe("orders", Terms.queue("billing"));
-        var stock = new Gathered(delivery -> {});
+        var stock = new CollectingReceiver(delivery -> {});
         subscribe("orders", Terms.queue("stock"), stock);
         subscribe("orders", Terms.queue("stock"), stock);
         publish(50);
@@ -179,7 +179,7 @@ public abstract class BrokerContract {
 
     @Test
     void queuesWithSimilarNamesEachGetEveryMessage() throws Exception {
-        var queues = new ArrayList<Gathered>();
+        var queues = new ArrayList<CollectingReceiver>();
         for (var name : List.of("a_b", "a/b", "a.b", "a b", "a+b", "a#b", "a%2Fb")) {
             queues.add(subscribe("orders", Terms.queue(name)));
         }
@@ -199,7 +199,7 @@ public abstract class BrokerContract {
     @Test
     void theOrderOfEachPublisherIsKept() throws Exception {
         var orders = subscribe("orders", Terms.alone());
-        together(4, i -> () -> publish(i + "-", 500));
+        inParallel(4, i -> () -> publish(i + "-", 500));
         var texts = orders.texts(2000);
         for (int i = 0; i < 4; i++) {
             var prefix = i + "-";
@@ -213,14 +213,14 @@ public abstract class BrokerContract {
         var inside = new AtomicInteger();
         var most = new AtomicInteger();
         var orders =
-                new Gathered(
+                new CollectingReceiver(
                         delivery -> {
                             most.accumulateAndGet(inside.incrementAndGet(), Math::max);
                             Ticker.system().sleep(Duration.ofNanos(1000));
                             inside.decrementAndGet();
                         });
         subscribe("orders", Terms.alone(), orders);
-        together(4, i -> () -> publish(i + "-", 100));
+        inParallel(4, i -> () -> publish(i + "-", 100));
         orders.texts(400);
         assertThat(most).hasValue(1);
     }
@@ -229,7 +229,7 @@ public abstract class BrokerContract {
     void aMessageIsDeliveredAgainWhenItsReceiverThrows() throws Exception {
         var attempts = new ArrayList<Integer>();
         var orders =
-                new Gathered(
+                new CollectingReceiver(
                         delivery -> {
                             attempts.add(delivery.attempt());
                             if (delivery.attempt() < 3) {
@@ -245,18 +245,18 @@ public abstract class BrokerContract {
     @Test
     void aMessageThatFailsAtEveryAttemptBecomesADeadLetter() throws Exception {
         var dead = subscribe("orders.dead", Terms.alone());
-        var good = new Gathered(delivery -> refuse(delivery, "1"));
+        var good = new CollectingReceiver(delivery -> refuse(delivery, "1"));
         subscribe("orders", QUICK.inQueue(Optional.of("billing")), good);
         publisher.publish("orders", Message.of("1").with("X-Color", "red"));
         publisher.publish("orders", Message.of("2"));
         assertThat(good.texts(1)).containsExactly("2");
-        var letter = dead.next().message();
-        assertThat(letter.text()).isEqualTo("1");
-        assertThat(letter.header("X-Color")).contains("red");
-        assertThat(letter.header(DeadLetter.TOPIC)).contains("orders");
-        assertThat(letter.header(DeadLetter.QUEUE)).contains("billing");
-        assertThat(letter.header(DeadLetter.ATTEMPTS)).contains("3");
-        assertThat(letter.header(DeadLetter.REASON).orElseThrow()).contains("no to 1");
+        var deadLetter = dead.next().message();
+        assertThat(deadLetter.text()).isEqualTo("1");
+        assertThat(deadLetter.header("X-Color")).contains("red");
+        assertThat(deadLetter.header(DeadLetter.TOPIC)).contains("orders");
+        assertThat(deadLetter.header(DeadLetter.QUEUE)).contains("billing");
+        assertThat(deadLetter.header(DeadLetter.ATTEMPTS)).contains("3");
+        assertThat(deadLetter.header(DeadLetter.REASON).orElseThrow()).contains("no to 1");
     }
 
     @Test
@@ -290,9 +290,9 @@ public abstract class BrokerContract {
     }
 
     @Test
-    void anErrorOfAReceiverEndsNothing() throws Exception {
+    void aSubscriptionSurvivesAnErrorOfItsReceiver() throws Exception {
         var orders =
-                new Gathered(
+                new CollectingReceiver(
                         delivery -> {
                             if (delivery.attempt() == 1) {
                                 throw new StackOverflowError("too deep");
@@ -307,7 +307,7 @@ public abstract class BrokerContract {
     void aReceiverThatHangsIsInterruptedAndTriedAgain() throws Exception {
         var dead = subscribe("orders.dead", Terms.alone());
         var orders =
-                new Gathered(
+                new CollectingReceiver(
                         delivery -> {
                             if (delivery.message().text().equals("0")) {
                                 new CountDownLatch(1).await();
@@ -316,9 +316,9 @@ public abstract class BrokerContract {
         subscribe("orders", QUICK.attempts(2).timeLimit(SHORT), orders);
         publish(2);
         assertThat(orders.texts(1)).containsExactly("1");
-        var letter = dead.next().message();
-        assertThat(letter.header(DeadLetter.ATTEMPTS)).contains("2");
-        assertThat(letter.header(DeadLetter.REASON).orElseThrow()).contains("100ms");
+        var deadLetter = dead.next().message();
+        assertThat(deadLetter.header(DeadLetter.ATTEMPTS)).contains("2");
+        assertThat(deadLetter.header(DeadLetter.REASON).orElseThrow()).contains("100ms");
     }
 
     @Test
@@ -356,7 +356,7 @@ public abstract class BrokerContract {
 
     @Test
     void aClosedSubscriptionGetsNothingMore() throws Exception {
-        var closed = new Gathered(delivery -> {});
+        var closed = new CollectingReceiver(delivery -> {});
         var subscription = subscribe("orders", Terms.alone(), closed);
         var open = subscribe("orders", Terms.alone());
         publish(1);
@@ -371,19 +371,19 @@ public abstract class BrokerContract {
     @Test
     void closingASubscriptionWaitsForItsReceiver() throws Exception {
         var begun = new CountDownLatch(1);
-        var may = new CountDownLatch(1);
+        var gate = new CountDownLatch(1);
         var orders =
-                new Gathered(
+                new CollectingReceiver(
                         delivery -> {
                             begun.countDown();
-                            may.await();
+                            gate.await();
                         });
         var subscription = subscribe("orders", Terms.alone(), orders);
         var publishing = Thread.ofVirtual().start(() -> publish(1));
         begun.await();
         var closing = Thread.ofVirtual().start(subscription::close);
         assertThat(closing.join(SHORT)).isFalse();
-        may.countDown();
+        gate.countDown();
         closing.join();
         assertThat(orders.texts(1)).hasSize(1);
         publishing.join();
@@ -403,7 +403,7 @@ public abstract class BrokerContract {
                     }
                 };
         var subscription = subscribe("orders", Terms.alone().drain(SHORT), hanging);
-        var publishing = Thread.ofVirtual().start(this::publishAnyhow);
+        var publishing = Thread.ofVirtual().start(this::publishIgnoringFailure);
         begun.await();
         subscription.close();
         assertThat(ended.get()).isTrue();
@@ -413,7 +413,7 @@ public abstract class BrokerContract {
     @Test
     void aReceiverMayCloseItsSubscription() throws Exception {
         var own = new CompletableFuture<Subscription>();
-        var closer = new Gathered(delivery -> own.get().close());
+        var closer = new CollectingReceiver(delivery -> own.get().close());
         var open = subscribe("orders", Terms.alone());
         own.complete(subscribe("orders", Terms.alone(), closer));
         publish(1);
@@ -445,7 +445,7 @@ public abstract class BrokerContract {
 
     @Test
     void membersMayComeAndGoWhileMessagesArrive() throws Exception {
-        var members = new Gathered(delivery -> {});
+        var members = new CollectingReceiver(delivery -> {});
         subscribe("orders", Terms.queue("billing"), members);
         var publishing = Thread.ofVirtual().start(() -> publish(2000));
         for (int i = 0; i < 20; i++) {
@@ -458,8 +458,8 @@ public abstract class BrokerContract {
     @Test
     void whileASubscriberIsTooSlowPublishersWaitAndThenFail() throws Exception {
         assumeThat(keeps(Promise.BACK_PRESSURE)).as("makes publishers wait").isTrue();
-        var may = new CountDownLatch(1);
-        var orders = new Gathered(delivery -> may.await());
+        var gate = new CountDownLatch(1);
+        var orders = new CollectingReceiver(delivery -> gate.await());
         subscribe("orders", Terms.alone().waiting(5), orders);
         var taken = new ArrayList<String>();
         assertThatThrownBy(
@@ -472,7 +472,7 @@ public abstract class BrokerContract {
                         })
                 .isInstanceOf(ServiceException.class)
                 .hasMessageContaining("orders");
-        may.countDown();
+        gate.countDown();
         assertThat(orders.texts(taken.size())).containsAll(taken);
         publisher.publish("orders", Message.of("last"));
         eventually(patience(), () -> orders.next().message().text().equals("last"));
@@ -481,15 +481,15 @@ public abstract class BrokerContract {
     @Test
     void aPublisherThatWaitsCanBeInterrupted() throws Exception {
         assumeThat(keeps(Promise.BACK_PRESSURE)).as("makes publishers wait").isTrue();
-        var may = new CountDownLatch(1);
-        subscribe("orders", Terms.alone().waiting(1), delivery -> may.await());
+        var gate = new CountDownLatch(1);
+        subscribe("orders", Terms.alone().waiting(1), delivery -> gate.await());
         var failure = new CompletableFuture<Throwable>();
         var waiting =
                 Thread.startVirtualThread(
                         () -> failure.complete(catchThrowable(() -> publish(100))));
         waiting.interrupt();
         assertThat(failure.get()).isInstanceOf(ServiceException.class);
-        may.countDown();
+        gate.countDown();
     }
 
     @Test
@@ -512,7 +512,7 @@ public abstract class BrokerContract {
 
     @Test
     void aClosedBrokerRefusesEverythingButClosing() throws Exception {
-        var orders = new Gathered(delivery -> {});
+        var orders = new CollectingReceiver(delivery -> {});
         var subscription = subscribe("orders", Terms.alone(), orders);
         publish(3);
         broker.close();
@@ -525,10 +525,10 @@ public abstract class BrokerContract {
                 .isInstanceOf(IllegalStateException.class);
     }
 
-    private Gathered subscribe(String topic, Terms terms) throws Exception {
-        var gathered = new Gathered(delivery -> {});
-        subscribe(topic, terms, gathered);
-        return gathered;
+    private CollectingReceiver subscribe(String topic, Terms terms) throws Exception {
+        var collector = new CollectingReceiver(delivery -> {});
+        subscribe(topic, terms, collector);
+        return collector;
     }
 
     private Subscription subscribe(String topic, Terms terms, Receiver receiver) throws Exception {
@@ -551,11 +551,11 @@ public abstract class BrokerContract {
     }
 
     /** Publishes, and ignores the interruption of the receiver, which some publishers notice. */
-    private void publishAnyhow() {
+    private void publishIgnoringFailure() {
         try {
             publish(1);
-        } catch (ServiceException nobodyDealtWithIt) {
-            assertThat(nobodyDealtWithIt).hasMessageContaining("orders");
+        } catch (ServiceException unprocessed) {
+            assertThat(unprocessed).hasMessageContaining("orders");
         }
     }
 
@@ -582,7 +582,7 @@ public abstract class BrokerContract {
         return IntStream.range(0, count).mapToObj(Integer::toString).toList();
     }
 
-    private static void together(int count, IntFunction<Runnable> work)
+    private static void inParallel(int count, IntFunction<Runnable> work)
             throws InterruptedException {
         var threads =
                 IntStream.range(0, count)
@@ -600,12 +600,12 @@ public abstract class BrokerContract {
     }
 
     /** A receiver that collects the messages that it has acknowledged. */
-    private final class Gathered implements Receiver {
+    private final class CollectingReceiver implements Receiver {
 
         private final BlockingQueue<Delivery> acknowledged = new LinkedBlockingQueue<>();
         private final Receiver before;
 
-        Gathered(Receiver before) {
+        CollectingReceiver(Receiver before) {
             this.before = before;
         }
 

@@ -43,13 +43,13 @@ public final class Browser implements AutoCloseable {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Ticker time = Ticker.system();
     private final HttpClient client = HttpClient.newHttpClient();
     private final AtomicInteger commands = new AtomicInteger();
-    private final Map<Integer, CompletableFuture<Map<String, Object>>> answers =
+    private final Map<Integer, CompletableFuture<Map<String, Object>>> pendingResponses =
             new ConcurrentHashMap<>();
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private final Process process;
@@ -61,7 +61,7 @@ public final class Browser implements AutoCloseable {
         socket =
                 client.newWebSocketBuilder()
                         .buildAsync(endpoint(folder), new Listener())
-                        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         var target = send("", "Target.createTarget", "{\"url\":\"about:blank\"}").get("targetId");
         var attachment = "{\"flatten\":true,\"targetId\":\"" + target + "\"}";
         session = String.valueOf(send("", "Target.attachToTarget", attachment).get("sessionId"));
@@ -173,26 +173,26 @@ public final class Browser implements AutoCloseable {
     }
 
     private void await(Condition condition, String what) throws Exception {
-        long end = time.nanos() + PATIENCE.toNanos();
+        long end = time.nanos() + TIMEOUT.toNanos();
         while (!condition.holds()) {
             if (time.nanos() - end >= 0) {
                 throw new AssertionError("timed out waiting for " + what);
             }
-            time.sleep(PAUSE);
+            time.sleep(POLL_INTERVAL);
         }
     }
 
     private Map<String, Object> send(String session, String method, String arguments)
             throws Exception {
         int id = commands.incrementAndGet();
-        var answer = new CompletableFuture<Map<String, Object>>();
-        answers.put(id, answer);
+        var response = new CompletableFuture<Map<String, Object>>();
+        pendingResponses.put(id, response);
         var target = session.isEmpty() ? "" : ",\"sessionId\":\"" + session + "\"";
         var command =
                 "{\"id\":%d,\"method\":\"%s\",\"params\":%s%s}"
                         .formatted(id, method, arguments, target);
-        socket.sendText(command, true).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        socket.sendText(command, true).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        return response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Override
@@ -231,19 +231,20 @@ public final class Browser implements AutoCloseable {
             try {
                 var tree = read(message);
                 if (tree.get("id") instanceof Number id) {
-                    var answer = answers.remove(id.intValue());
-                    if (answer != null) {
-                        complete(answer, tree);
+                    var response = pendingResponses.remove(id.intValue());
+                    if (response != null) {
+                        complete(response, tree);
                     }
                 } else {
-                    note(String.valueOf(tree.get("method")), String.valueOf(tree.get("params")));
+                    recordProblem(
+                            String.valueOf(tree.get("method")), String.valueOf(tree.get("params")));
                 }
             } catch (IOException broken) {
                 throw new AssertionError(broken);
             }
         }
 
-        private void note(String event, String details) {
+        private void recordProblem(String event, String details) {
             boolean isProblem =
                     switch (event) {
                         case "Runtime.exceptionThrown" -> true;
@@ -258,11 +259,12 @@ public final class Browser implements AutoCloseable {
 
         @SuppressWarnings("unchecked")
         private static void complete(
-                CompletableFuture<Map<String, Object>> answer, Map<String, Object> tree) {
+                CompletableFuture<Map<String, Object>> response, Map<String, Object> tree) {
             if (tree.get("result") instanceof Map<?, ?> result) {
-                answer.complete((Map<String, Object>) result);
+                response.complete((Map<String, Object>) result);
             } else {
-                answer.completeExceptionally(new AssertionError(String.valueOf(tree.get("error"))));
+                response.completeExceptionally(
+                        new AssertionError(String.valueOf(tree.get("error"))));
             }
         }
     }

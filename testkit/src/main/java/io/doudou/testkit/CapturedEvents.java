@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CapturedEvents<T> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
     private final T listener;
@@ -62,7 +62,7 @@ public final class CapturedEvents<T> {
     public <E> E next(Class<E> type) throws InterruptedException {
         var others = new ArrayList<Object>();
         while (true) {
-            var event = arrived.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            var event = arrived.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (event == null) {
                 throw new AssertionError(
                         "no %s has arrived; other events: %s"

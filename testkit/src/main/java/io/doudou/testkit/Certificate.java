@@ -33,7 +33,7 @@ public record Certificate(Path certificate, Path key) {
             throws IOException, InterruptedException, GeneralSecurityException {
         var store = Files.createTempDirectory(folder, "certificate").resolve("store");
         var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var made =
+        var builder =
                 new ProcessBuilder(
                                 keytool,
                                 QUICK_START,
@@ -43,9 +43,9 @@ public record Certificate(Path certificate, Path key) {
                                 "-keyalg",
                                 "EC")
                         .redirectErrorStream(true);
-        made.command().addAll(List.of("-dname", "CN=server", "-ext", "san=" + names));
-        made.command().addAll(List.of("-storepass", PASSWORD, "-keystore", store.toString()));
-        var process = made.start();
+        builder.command().addAll(List.of("-dname", "CN=server", "-ext", "san=" + names));
+        builder.command().addAll(List.of("-storepass", PASSWORD, "-keystore", store.toString()));
+        var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException("keytool made no certificate: " + output);

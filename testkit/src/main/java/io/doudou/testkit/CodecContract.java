@@ -122,7 +122,7 @@ public abstract class CodecContract {
         return json.getBytes(StandardCharsets.UTF_8);
     }
 
-    private String thereAndBack(MessageShape shape, String json) {
+    private String roundTrip(MessageShape shape, String json) {
         var message = codec().fromJson(shape, bytes(json));
         return new String(codec().toJson(shape, message), StandardCharsets.UTF_8);
     }
@@ -136,35 +136,34 @@ public abstract class CodecContract {
 
     @Test
     final void everyKindOfValueComesBackAsItWas() {
-        assertThat(thereAndBack(request("All"), ALL)).isEqualTo(ALL);
+        assertThat(roundTrip(request("All"), ALL)).isEqualTo(ALL);
     }
 
     @Test
     final void absentValuesStayAbsentAndZeroStaysZero() {
-        assertThat(thereAndBack(request("Long"), "0")).isEqualTo("0");
-        assertThat(thereAndBack(request("Long"), "null")).isEqualTo("null");
-        assertThat(thereAndBack(request("Node"), "{\"name\":\"\",\"children\":[]}"))
+        assertThat(roundTrip(request("Long"), "0")).isEqualTo("0");
+        assertThat(roundTrip(request("Long"), "null")).isEqualTo("null");
+        assertThat(roundTrip(request("Node"), "{\"name\":\"\",\"children\":[]}"))
                 .isEqualTo("{\"name\":\"\",\"children\":[]}");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, Long.MAX_VALUE, Integer.MIN_VALUE, 1L << 53})
     final void wholeNumbersHaveAll64Bits(long number) {
-        assertThat(thereAndBack(request("Long"), Long.toString(number)))
+        assertThat(roundTrip(request("Long"), Long.toString(number)))
                 .isEqualTo(Long.toString(number));
     }
 
     @Test
     final void aChoiceKeepsItsRecordType() {
-        assertThat(thereAndBack(request("Shape"), "{\"type\":\"Square\",\"side\":0}"))
+        assertThat(roundTrip(request("Shape"), "{\"type\":\"Square\",\"side\":0}"))
                 .isEqualTo("{\"type\":\"Square\",\"side\":0}");
     }
 
     @Test
     final void unknownMembersAreIgnored() {
         var more = "{\"more\":{\"a\":[1]},\"name\":\"x\",\"children\":[]}";
-        assertThat(thereAndBack(request("Node"), more))
-                .isEqualTo("{\"name\":\"x\",\"children\":[]}");
+        assertThat(roundTrip(request("Node"), more)).isEqualTo("{\"name\":\"x\",\"children\":[]}");
         var unknown = "\"note\":\"abc\",\"photo\":\"AAEC\",\"all\":" + ALL;
         var members = "{" + unknown + ",\"name\":\"x\",\"children\":[]}";
         var newer = codec().fromJson(request("NewerNode"), bytes(members));
@@ -251,7 +250,7 @@ public abstract class CodecContract {
         assertValueOfJson(message);
         assertValueOfJson(codec().write(request("Node"), Node.CODEC, node("long")));
         for (int i = 0; i < ROUNDS; i++) {
-            assertValueOfJson(spoiled(message, random));
+            assertValueOfJson(corrupted(message, random));
         }
     }
 
@@ -260,11 +259,11 @@ public abstract class CodecContract {
         var problemsOfJson = new Problems();
         try {
             var json = codec().toJson(request("Node"), message);
-            var wanted = JsonReader.read(json, "node", Node.CODEC, problemsOfJson);
+            var expected = JsonReader.read(json, "node", Node.CODEC, problemsOfJson);
             var value = readNode(message, problems);
             assertThat(problems.list()).as(REPLAY).isEqualTo(problemsOfJson.list());
             if (problems.count() == 0) {
-                assertThat(value).as(REPLAY).isEqualTo(wanted);
+                assertThat(value).as(REPLAY).isEqualTo(expected);
             }
         } catch (Malformed refused) {
             assertThatThrownBy(() -> readNode(message, new Problems()))
@@ -291,7 +290,7 @@ public abstract class CodecContract {
         var random = new Random(SEED);
         var message = codec().fromJson(request("All"), bytes(ALL));
         for (int i = 0; i < ROUNDS; i++) {
-            assertReadOrRefused(request("All"), spoiled(message, random));
+            assertReadOrRefused(request("All"), corrupted(message, random));
         }
     }
 
@@ -310,20 +309,20 @@ public abstract class CodecContract {
         assertThatCode(() -> json(shape, message)).as(REPLAY).doesNotThrowAnyException();
     }
 
-    private static byte[] spoiled(byte[] message, Random random) {
-        var spoiled = message.clone();
+    private static byte[] corrupted(byte[] message, Random random) {
+        var corrupted = message.clone();
         for (int i = random.nextInt(4); i >= 0; i--) {
-            spoiled[random.nextInt(spoiled.length)] =
+            corrupted[random.nextInt(corrupted.length)] =
                     (byte) (random.nextBoolean() ? random.nextInt(256) : 0xFF << random.nextInt(8));
         }
-        return spoiled;
+        return corrupted;
     }
 
     @Test
     final void nestingHasItsLimit() {
         var depth = JsonReader.DEPTH_MAX / 2 - 1;
         var deep = "{\"name\":\"\",\"children\":[".repeat(depth) + "]}".repeat(depth);
-        assertThat(thereAndBack(request("Node"), deep)).isEqualTo(deep);
+        assertThat(roundTrip(request("Node"), deep)).isEqualTo(deep);
         assertThatThrownBy(() -> codec().toJson(request("Node"), nested(10_000)))
                 .isInstanceOf(Malformed.class);
     }

@@ -61,15 +61,16 @@ public abstract class ConversationContract {
 
     /** The behaviour of one side of a bidirectional stream. */
     @FunctionalInterface
-    private interface Part {
-        void play(Conversation caller) throws Exception;
+    private interface StreamScript {
+        void run(Conversation caller) throws Exception;
     }
 
     /** Echoes calls, runs a part for each stream, and collects the opening messages. */
-    private record Talker(Part part, Queue<Message> openings) implements Transport.Answerer {
+    private record ScriptedHandler(StreamScript script, Queue<Message> openings)
+            implements Transport.Answerer {
 
-        static Talker of(Part part) {
-            return new Talker(part, new ConcurrentLinkedQueue<>());
+        static ScriptedHandler of(StreamScript script) {
+            return new ScriptedHandler(script, new ConcurrentLinkedQueue<>());
         }
 
         @Override
@@ -80,7 +81,7 @@ public abstract class ConversationContract {
         @Override
         public void converse(Message opening, Conversation caller) throws Exception {
             openings.add(opening);
-            part.play(caller);
+            script.run(caller);
         }
     }
 
@@ -96,8 +97,8 @@ public abstract class ConversationContract {
         }
     }
 
-    private Transport.Arrivals listen(Part part) {
-        return transport.listen("", Talker.of(part));
+    private Transport.Arrivals listen(StreamScript script) {
+        return transport.listen("", ScriptedHandler.of(script));
     }
 
     private Conversation open(Transport.Arrivals arrivals) {
@@ -119,8 +120,8 @@ public abstract class ConversationContract {
 
     @Test
     void eachMessageGetsAResponseBeforeTheNextIsSent() {
-        var talker = Talker.of(ConversationContract::echo);
-        try (var arrivals = transport.listen("", talker);
+        var handler = ScriptedHandler.of(ConversationContract::echo);
+        try (var arrivals = transport.listen("", handler);
                 var talk = open(arrivals)) {
             for (int i = 0; i < 10; i++) {
                 assertThat(talk.send(Message.of("ping " + i))).isTrue();
@@ -129,13 +130,13 @@ public abstract class ConversationContract {
             talk.end();
             assertThat(talk.receive()).isNull();
             assertThat(talk.receive()).isNull();
-            assertThat(talker.openings().element().header("about")).hasValue("tests");
+            assertThat(handler.openings().element().header("about")).hasValue("tests");
         }
     }
 
     @Test
     void theHandlerStreamsManyMessagesForOneOrNone() {
-        Part count =
+        StreamScript count =
                 caller -> {
                     var to = Integer.parseInt(next(caller).text());
                     for (int i = 1; i <= to; i++) {
@@ -155,7 +156,7 @@ public abstract class ConversationContract {
 
     @Test
     void theCallerStreamsManyMessagesAndGetsOne() {
-        Part sum =
+        StreamScript sum =
                 caller -> {
                     var all = rest(caller).stream().mapToInt(Integer::parseInt).sum();
                     caller.send(Message.of("" + all));
@@ -175,7 +176,7 @@ public abstract class ConversationContract {
 
     @Test
     void headersBytesAndLargeMessagesArriveUnchanged() {
-        Part back =
+        StreamScript back =
                 caller -> {
                     for (var next = caller.receive(); next != null; next = caller.receive()) {
                         caller.send(next);
@@ -224,7 +225,7 @@ public abstract class ConversationContract {
     @Test
     void aSenderBlocksWhileThePeerDoesNotReceive() throws Exception {
         var made = new AtomicInteger();
-        Part maker =
+        StreamScript maker =
                 caller -> {
                     while (caller.send(Message.of("" + made.incrementAndGet()))) {
                         // Sends until the window is full.
@@ -265,14 +266,14 @@ public abstract class ConversationContract {
     @Test
     void aCallerThatClosesInterruptsTheHandler() throws Exception {
         var began = new CountDownLatch(1);
-        var left = new CountDownLatch(1);
-        Part waiting =
+        var interrupted = new CountDownLatch(1);
+        StreamScript waiting =
                 caller -> {
                     began.countDown();
                     try {
                         await(caller);
                     } catch (InterruptedException expected) {
-                        left.countDown();
+                        interrupted.countDown();
                     }
                 };
         try (var arrivals = listen(waiting)) {
@@ -280,7 +281,7 @@ public abstract class ConversationContract {
             began.await();
             talk.close();
             talk.close();
-            left.await();
+            interrupted.await();
             assertThatThrownBy(talk::receive).isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> talk.send(OPENING)).isInstanceOf(IllegalStateException.class);
         }
@@ -288,7 +289,7 @@ public abstract class ConversationContract {
 
     @Test
     void theHandlerCanCloseMidStream() {
-        Part leaving =
+        StreamScript leaving =
                 caller -> {
                     caller.send(Message.of("1"));
                     caller.close();
@@ -305,7 +306,7 @@ public abstract class ConversationContract {
 
     @Test
     void aFailureArrivesAfterEarlierMessages() {
-        Part broken =
+        StreamScript broken =
                 caller -> {
                     caller.send(Message.of("1"));
                     throw new IllegalStateException("out of paper");
@@ -322,7 +323,7 @@ public abstract class ConversationContract {
 
     @Test
     void aHandlerThatHasEndedAcceptsNoMoreMessages() {
-        Part first =
+        StreamScript first =
                 caller -> {
                     var next = next(caller);
                     caller.send(Message.of("only " + next.text()));
@@ -373,35 +374,35 @@ public abstract class ConversationContract {
 
     @Test
     void aThousandStreamsRunAtATimeAndOneMoreIsRefused() {
-        var talks = new ArrayList<Conversation>();
+        var streams = new ArrayList<Conversation>();
         try (var arrivals = listen(ConversationContract::echo)) {
             for (int i = 0; i < 1000; i++) {
-                talks.add(open(arrivals));
+                streams.add(open(arrivals));
             }
             assertThatThrownBy(() -> open(arrivals)).isInstanceOf(Unreachable.class);
             for (int i = 0; i < 1000; i++) {
-                talks.get(i).send(Message.of("" + i));
+                streams.get(i).send(Message.of("" + i));
             }
             for (int i = 0; i < 1000; i++) {
-                assertThat(next(talks.get(i)).text()).isEqualTo("re: " + i);
+                assertThat(next(streams.get(i)).text()).isEqualTo("re: " + i);
             }
         } finally {
-            talks.forEach(Conversation::close);
+            streams.forEach(Conversation::close);
         }
     }
 
     @Test
     void drainingDoesNotEndOpenStreams() throws Exception {
-        var told = new LinkedBlockingQueue<String>();
-        Part slow =
+        var events = new LinkedBlockingQueue<String>();
+        StreamScript slow =
                 caller -> {
-                    told.add("began");
+                    events.add("began");
                     drop(caller);
                     caller.send(Message.of("all"));
                 };
         try (var arrivals = listen(slow);
                 var talk = open(arrivals)) {
-            told.take();
+            events.take();
             assertThat(arrivals.drain(SHORT)).isFalse();
             assertThatThrownBy(() -> open(arrivals)).isInstanceOf(Unreachable.class);
             talk.send(Message.of("1"));

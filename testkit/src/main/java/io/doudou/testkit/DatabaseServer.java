@@ -35,7 +35,7 @@ public final class DatabaseServer implements AutoCloseable {
     /** MariaDB. */
     public static final RequiredTool MARIADB = new RequiredTool("mariadbd", "dev/tools");
 
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final String MYSQL_ARCHIVE = "/mysql-Linux-amd64.tar.gz";
 
@@ -154,7 +154,7 @@ public final class DatabaseServer implements AutoCloseable {
                         "-C",
                         folder.toString()));
         var program = folder.resolve("bin/mysqld").toString();
-        var place =
+        var options =
                 List.of(
                         "--basedir=" + folder,
                         "--datadir=" + folder.resolve("data"),
@@ -168,17 +168,17 @@ public final class DatabaseServer implements AutoCloseable {
                 joined(
                         joined(
                                 List.of(program, "--no-defaults", "--initialize-insecure", user),
-                                place),
+                                options),
                         MYSQL_SMALL));
         return new DatabaseServer(
                 folder,
-                port -> mySqlCommand(program, place, folder, port),
+                port -> mySqlCommand(program, options, folder, port),
                 "jdbc:mysql://127.0.0.1:PORT/DATABASE?user=root&sslMode=DISABLED"
                         + "&allowPublicKeyRetrieval=true");
     }
 
     private static List<String> mySqlCommand(
-            String program, List<String> place, Path folder, int port) {
+            String program, List<String> options, Path folder, int port) {
         var own =
                 List.of(
                         "--user=" + System.getProperty("user.name"),
@@ -186,7 +186,7 @@ public final class DatabaseServer implements AutoCloseable {
                         "--bind-address=127.0.0.1",
                         "--socket=" + folder.resolve("s.sock"),
                         "--pid-file=" + folder.resolve("p.pid"));
-        return joined(joined(joined(List.of(program, "--no-defaults"), place), own), MYSQL_SMALL);
+        return joined(joined(joined(List.of(program, "--no-defaults"), options), own), MYSQL_SMALL);
     }
 
     /** The JDBC address of a new, empty database. */
@@ -250,7 +250,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     private void awaitReady(Process started) throws IOException {
         var ticker = Ticker.system();
-        for (long end = ticker.nanos() + READY.toNanos(); ; ) {
+        for (long end = ticker.nanos() + STARTUP_TIMEOUT.toNanos(); ; ) {
             try {
                 DriverManager.getConnection(adminUrl()).close();
                 return;

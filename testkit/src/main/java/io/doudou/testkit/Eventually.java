@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  */
 public final class Eventually {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private Eventually() {}
 
@@ -30,7 +30,7 @@ public final class Eventually {
 
     /** Waits until a condition holds; fails after a minute. */
     public static <X extends Exception> void eventually(Condition<X> condition) throws X {
-        eventually(PATIENCE, condition);
+        eventually(TIMEOUT, condition);
     }
 
     /** Waits until a condition holds; fails after the limit. */
@@ -40,7 +40,7 @@ public final class Eventually {
         for (long end = time.nanos() + limit.toNanos(); !condition.holds(); ) {
             assertThat(time.nanos() - end).as("within " + limit).isNegative();
             try {
-                time.sleep(PAUSE);
+                time.sleep(POLL_INTERVAL);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError("interrupted while waiting", stopped);

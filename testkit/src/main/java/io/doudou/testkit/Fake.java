@@ -30,7 +30,7 @@ public final class Fake<T> {
 
     private final Class<T> type;
     private final T service;
-    private final List<Prepared> prepared = new CopyOnWriteArrayList<>();
+    private final List<StubbedCall> stubs = new CopyOnWriteArrayList<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
 
     /**
@@ -54,7 +54,7 @@ public final class Fake<T> {
     }
 
     /** The outcome that the test has defined for a call: a value, or an exception. */
-    private record Prepared(Call call, @Nullable Object value, @Nullable Throwable failure) {}
+    private record StubbedCall(Call call, @Nullable Object value, @Nullable Throwable failure) {}
 
     private Fake(Class<T> type) {
         this.type = type;
@@ -109,12 +109,12 @@ public final class Fake<T> {
 
         /** From now on the call returns this. */
         public void answer(R value) {
-            prepared.addFirst(new Prepared(call, value, null));
+            stubs.addFirst(new StubbedCall(call, value, null));
         }
 
         /** From now on the call throws this, such as a {@link Fault}. */
         public void fail(Exception failure) {
-            prepared.addFirst(new Prepared(call, null, failure));
+            stubs.addFirst(new StubbedCall(call, null, failure));
         }
     }
 
@@ -122,7 +122,7 @@ public final class Fake<T> {
             throws Throwable {
         var call = Call.of(method, arguments);
         calls.add(call);
-        for (var each : prepared) {
+        for (var each : stubs) {
             if (each.call().equals(call)) {
                 if (each.failure() != null) {
                     throw each.failure();

@@ -18,11 +18,12 @@ public final class FreePort {
     private static final int END = 32_768;
 
     /** The distance between the ranges that concurrent processes search. */
-    private static final long APART = 101;
+    private static final long PROCESS_OFFSET = 101;
 
     private static final int ATTEMPTS = 100;
 
-    private static final AtomicLong NEXT = new AtomicLong(ProcessHandle.current().pid() * APART);
+    private static final AtomicLong NEXT =
+            new AtomicLong(ProcessHandle.current().pid() * PROCESS_OFFSET);
 
     private FreePort() {}
 
@@ -38,10 +39,10 @@ public final class FreePort {
     }
 
     private static boolean isFree(int port) {
-        var here = InetAddress.getLoopbackAddress();
-        try (var streams = new ServerSocket(port, 1, here);
-                var packets = new DatagramSocket(port, here)) {
-            return streams.isBound() && packets.isBound();
+        var loopback = InetAddress.getLoopbackAddress();
+        try (var tcp = new ServerSocket(port, 1, loopback);
+                var udp = new DatagramSocket(port, loopback)) {
+            return tcp.isBound() && udp.isBound();
         } catch (IOException taken) {
             return false;
         }

@@ -28,7 +28,8 @@ public final class JavaLauncher {
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     /** Programs that live for seconds need neither the C2 compiler nor GC threads. */
-    private static final List<String> SOON = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> FAST_START =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final List<String> sample = new ArrayList<>();
 
@@ -54,7 +55,7 @@ public final class JavaLauncher {
      */
     public List<String> command(Class<?> main, String... options) {
         var command = new ArrayList<String>(List.of(JAVA));
-        command.addAll(SOON);
+        command.addAll(FAST_START);
         command.addAll(List.of(options));
         command.addAll(cached(options));
         command.add(main.getName());
@@ -68,7 +69,7 @@ public final class JavaLauncher {
      */
     public static List<String> plainCommand(String main, String... options) {
         var command = new ArrayList<String>(List.of(JAVA));
-        command.addAll(SOON);
+        command.addAll(FAST_START);
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
         return command;
@@ -89,11 +90,11 @@ public final class JavaLauncher {
 
     private List<String> train(List<String> options, Path folder) throws IOException {
         folder.toFile().deleteOnExit();
-        var path = packed(folder);
+        var path = jarClassPath(folder);
         var cache = folder.resolve("classes.aot");
         cache.toFile().deleteOnExit();
         var command = new ArrayList<String>(List.of(JAVA));
-        command.addAll(SOON);
+        command.addAll(FAST_START);
         command.addAll(options);
         command.addAll(List.of("-XX:AOTCacheOutput=" + cache, "-cp", path));
         command.addAll(sample);
@@ -116,7 +117,7 @@ public final class JavaLauncher {
     }
 
     /** This process's class path, with jars in place of folders, which cannot be cached. */
-    private static String packed(Path folder) {
+    private static String jarClassPath(Path folder) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(Files::exists)
@@ -130,9 +131,9 @@ public final class JavaLauncher {
         var output = new StringWriter();
         var writer = new PrintWriter(output);
         var tool = ToolProvider.findFirst("jar").orElseThrow();
-        var made =
+        var exitCode =
                 tool.run(writer, writer, "-c", "-0", "-f", jar.toString(), "-C", "" + classes, ".");
-        if (made != 0) {
+        if (exitCode != 0) {
             throw new AssertionError(classes + " cannot be packed: " + output);
         }
         jar.toFile().deleteOnExit();

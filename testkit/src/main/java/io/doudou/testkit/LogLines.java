@@ -22,7 +22,7 @@ import java.util.logging.SimpleFormatter;
  */
 public final class LogLines extends Handler implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final List<LogRecord> lines = new ArrayList<>();
     private final Logger logger;
@@ -58,7 +58,7 @@ public final class LogLines extends Handler implements AutoCloseable {
     /** Waits up to ten seconds for the first line that contains {@code part}. */
     public synchronized LogRecord await(String part) throws InterruptedException {
         var clock = Ticker.system();
-        var end = clock.nanos() + PATIENCE.toNanos();
+        var end = clock.nanos() + TIMEOUT.toNanos();
         while (true) {
             for (var line : lines) {
                 if (text(line).contains(part)) {

@@ -37,7 +37,7 @@ public final class Messaging {
         try {
             broker.publish(topic, Message.of(text));
             return true;
-        } catch (ServiceException away) {
+        } catch (ServiceException unavailable) {
             return false;
         }
     }

@@ -120,7 +120,7 @@ public abstract class RegistryContract {
     void aRegisteredServiceIsFoundWithItsNodes() {
         var service = users(node("a"), node("b"));
         publish(service);
-        assertThat(found("usersvc", 2)).containsExactly(service);
+        assertThat(awaitNodes("usersvc", 2)).containsExactly(service);
         assertThat(registry.lookup("ordersvc")).isEmpty();
     }
 
@@ -128,7 +128,7 @@ public abstract class RegistryContract {
     void nodesThatRegisterOneByOneAreFoundTogether() {
         publish(users(node("a")));
         publish(users(node("b")));
-        assertThat(ids(found("usersvc", 2))).containsExactlyInAnyOrder("a", "b");
+        assertThat(ids(awaitNodes("usersvc", 2))).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
@@ -144,8 +144,8 @@ public abstract class RegistryContract {
         publish(users(node("a")));
         publish(Service.of("ordersvc", List.of(node("a"))));
         withdraw(users(node("a")));
-        assertThat(ids(found("ordersvc", 1))).containsExactly("a");
-        assertThat(found("usersvc", 0)).isEmpty();
+        assertThat(ids(awaitNodes("ordersvc", 1))).containsExactly("a");
+        assertThat(awaitNodes("usersvc", 0)).isEmpty();
     }
 
     @Test
@@ -153,7 +153,7 @@ public abstract class RegistryContract {
         assumeThat(carries(Part.VERSIONS)).as("carries versions").isTrue();
         publish(version("1", node("a")));
         publish(version("2", node("b")));
-        assertThat(found("usersvc", 2))
+        assertThat(awaitNodes("usersvc", 2))
                 .containsExactlyInAnyOrder(version("1", node("a")), version("2", node("b")));
         publish(version("2", node("a")));
         eventually(
@@ -161,7 +161,7 @@ public abstract class RegistryContract {
                         assertThat(registry.lookup("usersvc"))
                                 .extracting(Service::version)
                                 .containsExactly("2"));
-        assertThat(ids(found("usersvc", 2))).containsExactlyInAnyOrder("a", "b");
+        assertThat(ids(awaitNodes("usersvc", 2))).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
@@ -169,14 +169,14 @@ public abstract class RegistryContract {
         assumeThat(carries(Part.NODE_METADATA)).as("carries the metadata of nodes").isTrue();
         var node = new Node("a", "http://127.0.0.1:6060", Map.of("weight", "5", "\u00e4 \"", ""));
         publish(users(node));
-        assertThat(nodes(found("usersvc", 1))).containsExactly(node);
+        assertThat(nodes(awaitNodes("usersvc", 1))).containsExactly(node);
     }
 
     @Test
     void anAddressMayBeAHostAndAPort() {
         assumeThat(carries(Part.NODE_METADATA)).as("carries the metadata of nodes").isTrue();
         publish(users(new Node("a", "127.0.0.1:6060", Map.of("protocol", "mucp"))));
-        assertThat(nodes(found("usersvc", 1)))
+        assertThat(nodes(awaitNodes("usersvc", 1)))
                 .extracting(Node::address)
                 .containsExactly("127.0.0.1:6060");
     }
@@ -186,7 +186,9 @@ public abstract class RegistryContract {
         assumeThat(carries(Part.SERVICE_METADATA)).as("carries the metadata of services").isTrue();
         var metadata = Map.of("team", "shop");
         publish(new Service("usersvc", "", metadata, List.of(), List.of(node("a"))));
-        assertThat(found("usersvc", 1)).extracting(Service::metadata).containsExactly(metadata);
+        assertThat(awaitNodes("usersvc", 1))
+                .extracting(Service::metadata)
+                .containsExactly(metadata);
     }
 
     @Test
@@ -195,7 +197,7 @@ public abstract class RegistryContract {
         var shape = new Shape("query", "PageQuery", List.of(new Shape("size", "int", List.of())));
         var endpoint = new Endpoint("PageUsers", shape, Shape.NONE, Map.of("method", "POST"));
         publish(new Service("usersvc", "", Map.of(), List.of(endpoint), List.of(node("a"))));
-        assertThat(found("usersvc", 1))
+        assertThat(awaitNodes("usersvc", 1))
                 .extracting(Service::endpoints)
                 .containsExactly(List.of(endpoint));
     }
@@ -211,9 +213,9 @@ public abstract class RegistryContract {
     void aDeregisteredNodeIsGoneAndTheOthersStay() {
         publish(users(node("a"), node("b")));
         withdraw(users(node("a")));
-        assertThat(ids(found("usersvc", 1))).containsExactly("b");
+        assertThat(ids(awaitNodes("usersvc", 1))).containsExactly("b");
         withdraw(users(node("b")));
-        assertThat(found("usersvc", 0)).isEmpty();
+        assertThat(awaitNodes("usersvc", 0)).isEmpty();
         assertThat(registry.list()).isEmpty();
     }
 
@@ -223,7 +225,7 @@ public abstract class RegistryContract {
         publish(users(node("b")));
         withdraw(users(node("a")));
         withdraw(users(node("a")));
-        assertThat(ids(found("usersvc", 1))).containsExactly("b");
+        assertThat(ids(awaitNodes("usersvc", 1))).containsExactly("b");
     }
 
     @Test
@@ -237,9 +239,9 @@ public abstract class RegistryContract {
     @Test
     void aLookupResultDoesNotChangeAfterwards() {
         publish(users(node("a")));
-        var before = found("usersvc", 1);
+        var before = awaitNodes("usersvc", 1);
         publish(users(node("b")));
-        assertThat(found("usersvc", 2)).hasSize(1);
+        assertThat(awaitNodes("usersvc", 2)).hasSize(1);
         assertThat(ids(before)).containsExactly("a");
     }
 
@@ -286,7 +288,7 @@ public abstract class RegistryContract {
             for (int i = 1; i < 20; i++) {
                 withdraw(users(node("n" + i)));
             }
-            found("usersvc", 1);
+            awaitNodes("usersvc", 1);
             assertThat(ids(seen(watch, 1))).containsExactly("n0");
         }
     }
@@ -354,9 +356,9 @@ public abstract class RegistryContract {
     @Test
     void nodesThatComeAndGoAtOnceAreAllAccountedFor() throws Exception {
         try (var watch = registry.watch("usersvc")) {
-            together(20, i -> publish(users(node("n" + i))));
-            found("usersvc", 20);
-            together(
+            inParallel(20, i -> publish(users(node("n" + i))));
+            awaitNodes("usersvc", 20);
+            inParallel(
                     20,
                     i -> {
                         if (i % 2 == 0) {
@@ -365,14 +367,14 @@ public abstract class RegistryContract {
                             publish(users(node("n" + i), node("m" + i)));
                         }
                     });
-            assertThat(found("usersvc", 20)).hasSize(1);
+            assertThat(awaitNodes("usersvc", 20)).hasSize(1);
             // Meanwhile a watch may see as many nodes, some of which are about to be removed.
             awaitOdd(watch);
         }
     }
 
     /** Waits until the registry returns this total number of nodes, and returns the service. */
-    private List<Service> found(String name, int nodes) {
+    private List<Service> awaitNodes(String name, int nodes) {
         eventually(() -> assertThat(nodes(registry.lookup(name))).hasSize(nodes));
         return registry.lookup(name);
     }
@@ -411,7 +413,7 @@ public abstract class RegistryContract {
         }
     }
 
-    private static void together(int count, IntConsumer work) throws Exception {
+    private static void inParallel(int count, IntConsumer work) throws Exception {
         var futures = new ArrayList<Future<?>>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < count; i++) {

@@ -22,12 +22,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class ServerProcess implements AutoCloseable {
 
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     /** Servers that run in a JVM or in Erlang start slowly on a busy machine. */
-    private static final Duration LISTENING = Duration.ofMinutes(5);
+    private static final Duration LISTEN_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path folder;
     private @Nullable Process process;
@@ -89,12 +89,12 @@ public final class ServerProcess implements AutoCloseable {
     /** Like {@link #await}, but waits up to five minutes for a local port to accept connections. */
     public void awaitPort(int port) {
         var address = "127.0.0.1:" + port;
-        await(LISTENING, () -> Reach.of(address, Duration.ofSeconds(1)) == Reach.REACHED);
+        await(LISTEN_TIMEOUT, () -> Reach.of(address, Duration.ofSeconds(1)) == Reach.REACHED);
     }
 
     /** Waits for a condition; fails with the log after a minute, or when the server has ended. */
     public void await(BooleanSupplier condition) {
-        await(READY, condition);
+        await(READY_TIMEOUT, condition);
     }
 
     private void await(Duration limit, BooleanSupplier condition) {
@@ -105,7 +105,7 @@ public final class ServerProcess implements AutoCloseable {
                 throw new AssertionError("the server did not become ready: " + log());
             }
             try {
-                time.sleep(PAUSE);
+                time.sleep(POLL_INTERVAL);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError("interrupted while waiting for a server", e);

@@ -37,9 +37,9 @@ public final class SmallDisk implements AutoCloseable {
                                         "" + megabytes))
                         .redirectErrorStream(true)
                         .start();
-        var said = holder.inputReader().readLine();
-        if (!"mounted".equals(said)) {
-            throw new IOException("no file system for the test: " + said);
+        var output = holder.inputReader().readLine();
+        if (!"mounted".equals(output)) {
+            throw new IOException("no file system for the test: " + output);
         }
         return new SmallDisk(folder, holder);
     }

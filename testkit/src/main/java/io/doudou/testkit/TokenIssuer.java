@@ -171,21 +171,26 @@ public final class TokenIssuer implements AutoCloseable {
 
     private void keys(HttpExchange exchange) throws IOException {
         keyRequests.incrementAndGet();
-        json(exchange, Map.of("keys", List.of(key.shown())));
+        json(exchange, Map.of("keys", List.of(key.publicJwk())));
     }
 
     /** Sends the visitor back at once, with a code. */
     private void authorize(HttpExchange exchange) throws IOException {
-        var asked = form(String.valueOf(exchange.getRequestURI().getRawQuery()));
+        var parameters = form(String.valueOf(exchange.getRequestURI().getRawQuery()));
         var code = UUID.randomUUID().toString();
-        codes.put(code, new Code(asked, person, personRoles));
-        var back = asked.get("redirect_uri") + "?code=" + code + "&state=" + asked.get("state");
-        redirect(exchange, back);
+        codes.put(code, new Code(parameters, person, personRoles));
+        var redirectUrl =
+                parameters.get("redirect_uri")
+                        + "?code="
+                        + code
+                        + "&state="
+                        + parameters.get("state");
+        redirect(exchange, redirectUrl);
     }
 
     private void logout(HttpExchange exchange) throws IOException {
-        var asked = form(String.valueOf(exchange.getRequestURI().getRawQuery()));
-        redirect(exchange, asked.getOrDefault("post_logout_redirect_uri", url()));
+        var parameters = form(String.valueOf(exchange.getRequestURI().getRawQuery()));
+        redirect(exchange, parameters.getOrDefault("post_logout_redirect_uri", url()));
     }
 
     private static void redirect(HttpExchange exchange, String location) throws IOException {
@@ -197,10 +202,10 @@ public final class TokenIssuer implements AutoCloseable {
     private void token(HttpExchange exchange) throws IOException {
         tokenRequests.incrementAndGet();
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        var asked = form(body);
+        var parameters = form(body);
         var login = exchange.getRequestHeaders().getFirst("Authorization");
         if (login == null || !login.startsWith("Basic ")) {
-            answer(exchange, 401, Map.of("error", "invalid_client"));
+            respond(exchange, 401, Map.of("error", "invalid_client"));
             return;
         }
         var client =
@@ -208,20 +213,22 @@ public final class TokenIssuer implements AutoCloseable {
                                 Base64.getDecoder().decode(login.substring("Basic ".length())),
                                 StandardCharsets.UTF_8)
                         .split(":", 2)[0];
-        switch (String.valueOf(asked.get("grant_type"))) {
+        switch (String.valueOf(parameters.get("grant_type"))) {
             case "client_credentials" -> {
-                var audience = asked.getOrDefault("audience", asked.getOrDefault("scope", "any"));
+                var audience =
+                        parameters.getOrDefault(
+                                "audience", parameters.getOrDefault("scope", "any"));
                 json(exchange, tokens(token(client, audience, client), LIFETIME));
             }
             case "authorization_code" -> {
-                var code = codes.remove(String.valueOf(asked.get("code")));
-                if (code == null || !code.isFor(asked)) {
-                    answer(exchange, 400, Map.of("error", "invalid_grant"));
+                var code = codes.remove(String.valueOf(parameters.get("code")));
+                if (code == null || !code.isFor(parameters)) {
+                    respond(exchange, 400, Map.of("error", "invalid_grant"));
                 } else {
                     json(exchange, tokens(client, code));
                 }
             }
-            default -> answer(exchange, 400, Map.of("error", "unsupported_grant_type"));
+            default -> respond(exchange, 400, Map.of("error", "unsupported_grant_type"));
         }
     }
 
@@ -236,16 +243,16 @@ public final class TokenIssuer implements AutoCloseable {
         claims.put("aud", client);
         claims.put("roles", code.roles());
         var all = new LinkedHashMap<>(tokens(token(claims, LIFETIME), LIFETIME));
-        claims.put("nonce", String.valueOf(code.asked().get("nonce")));
+        claims.put("nonce", String.valueOf(code.parameters().get("nonce")));
         all.put("id_token", token(claims, LIFETIME));
         return all;
     }
 
     private static void json(HttpExchange exchange, Map<String, Object> value) throws IOException {
-        answer(exchange, 200, value);
+        respond(exchange, 200, value);
     }
 
-    private static void answer(HttpExchange exchange, int status, Map<String, Object> value)
+    private static void respond(HttpExchange exchange, int status, Map<String, Object> value)
             throws IOException {
         exchange.getRequestBody().readAllBytes();
         var bytes = text(value).getBytes(StandardCharsets.UTF_8);
@@ -290,14 +297,15 @@ public final class TokenIssuer implements AutoCloseable {
     }
 
     /** A code that the login page has issued. */
-    private record Code(Map<String, String> asked, String person, List<String> roles) {
+    private record Code(Map<String, String> parameters, String person, List<String> roles) {
 
         /** Whether the program that presents the code is the one that requested it (RFC 7636). */
-        boolean isFor(Map<String, String> shown) {
-            var verifier = shown.getOrDefault("code_verifier", "");
-            return String.valueOf(asked.get("redirect_uri")).equals(shown.get("redirect_uri"))
-                    && "S256".equals(asked.get("code_challenge_method"))
-                    && hash(verifier).equals(asked.get("code_challenge"));
+        boolean isFor(Map<String, String> presented) {
+            var verifier = presented.getOrDefault("code_verifier", "");
+            return String.valueOf(parameters.get("redirect_uri"))
+                            .equals(presented.get("redirect_uri"))
+                    && "S256".equals(parameters.get("code_challenge_method"))
+                    && hash(verifier).equals(parameters.get("code_challenge"));
         }
 
         private static String hash(String verifier) {
@@ -315,7 +323,7 @@ public final class TokenIssuer implements AutoCloseable {
     }
 
     /** A key for ES256, which is quick to make. */
-    private record Key(String id, PrivateKey secret, Map<String, Object> shown) {
+    private record Key(String id, PrivateKey secret, Map<String, Object> publicJwk) {
 
         private static final int BYTES = 32;
 
@@ -331,7 +339,7 @@ public final class TokenIssuer implements AutoCloseable {
 
         private static Key of(String id, KeyPair pair) {
             var point = ((ECPublicKey) pair.getPublic()).getW();
-            Map<String, Object> shown =
+            Map<String, Object> publicJwk =
                     Map.of(
                             "kty", "EC",
                             "crv", "P-256",
@@ -340,7 +348,7 @@ public final class TokenIssuer implements AutoCloseable {
                             "kid", id,
                             "x", coordinate(point.getAffineX()),
                             "y", coordinate(point.getAffineY()));
-            return new Key(id, pair.getPrivate(), shown);
+            return new Key(id, pair.getPrivate(), publicJwk);
         }
 
         private static String coordinate(BigInteger number) {

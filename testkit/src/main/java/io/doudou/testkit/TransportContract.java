@@ -40,19 +40,19 @@ public abstract class TransportContract extends ConversationContract {
 
     @Test
     void aCallDeliversItsRequestAndReturnsTheResponse() {
-        var heard = new AtomicReference<Message>();
+        var received = new AtomicReference<Message>();
         Transport.Answerer recording =
                 request -> {
-                    heard.set(request);
+                    received.set(request);
                     return Message.of(Map.of("Answered", "yes"), new byte[] {1, 0, -1});
                 };
         try (var echo = transport.listen("", recording)) {
             var request = Message.of(Map.of("Name", "ü, \"x\""), new byte[] {0, 127, -128});
-            var answer = transport.call(echo.address(), request, LONG);
-            assertThat(heard.get().header("name")).hasValue("ü, \"x\"");
-            assertThat(heard.get().body()).containsExactly(0, 127, -128);
-            assertThat(answer.header("answered")).hasValue("yes");
-            assertThat(answer.body()).containsExactly(1, 0, -1);
+            var response = transport.call(echo.address(), request, LONG);
+            assertThat(received.get().header("name")).hasValue("ü, \"x\"");
+            assertThat(received.get().body()).containsExactly(0, 127, -128);
+            assertThat(response.header("answered")).hasValue("yes");
+            assertThat(response.body()).containsExactly(1, 0, -1);
         }
     }
 
@@ -62,8 +62,8 @@ public abstract class TransportContract extends ConversationContract {
             assertThat(call(echo).body()).isEmpty();
             var large = new byte[Message.BODY_BYTES_MAX];
             large[large.length - 1] = 7;
-            var answer = transport.call(echo.address(), Message.of(large), LONG);
-            assertThat(answer.body()).isEqualTo(large);
+            var response = transport.call(echo.address(), Message.of(large), LONG);
+            assertThat(response.body()).isEqualTo(large);
         }
     }
 
@@ -91,13 +91,14 @@ public abstract class TransportContract extends ConversationContract {
                 };
         try (var meeting = transport.listen("", waiting);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var answers = new ArrayList<Future<Message>>();
+            var responses = new ArrayList<Future<Message>>();
             for (int i = 0; i < 20; i++) {
                 var request = Message.of("call " + i);
-                answers.add(threads.submit(() -> transport.call(meeting.address(), request, LONG)));
+                responses.add(
+                        threads.submit(() -> transport.call(meeting.address(), request, LONG)));
             }
             for (int i = 0; i < 20; i++) {
-                assertThat(answers.get(i).get().text()).isEqualTo("call " + i);
+                assertThat(responses.get(i).get().text()).isEqualTo("call " + i);
             }
         }
     }
@@ -179,8 +180,8 @@ public abstract class TransportContract extends ConversationContract {
                             () -> {
                                 for (int i = 0; i < 1000; i++) {
                                     var request = Message.of(name + i);
-                                    var answer = transport.call(echo.address(), request, LONG);
-                                    if (answer.text().equals(name + i)) {
+                                    var response = transport.call(echo.address(), request, LONG);
+                                    if (response.text().equals(name + i)) {
                                         right.incrementAndGet();
                                     }
                                 }

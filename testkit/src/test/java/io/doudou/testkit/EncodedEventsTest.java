@@ -47,11 +47,11 @@ class EncodedEventsTest {
     @ParameterizedTest
     @MethodSource("codecs")
     void anEventTravelsInItsEncoding(Codec codec) throws Exception {
-        var heard = new LinkedBlockingQueue<String>();
+        var received = new LinkedBlockingQueue<String>();
         var deliveries = new LinkedBlockingQueue<Delivery>();
         var listeners =
                 Listeners.none()
-                        .json("texts", TEXT, () -> SHAPES, heard::add)
+                        .json("texts", TEXT, () -> SHAPES, received::add)
                         .on("texts", deliveries::add);
         try (var broker = Broker.inMemory(Ticker.system(), new Random(1))) {
             for (var each : listeners.list()) {
@@ -59,7 +59,7 @@ class EncodedEventsTest {
             }
             var shape = SHAPES.topic("texts").orElseThrow();
             Publisher.encoded(broker, "texts", TEXT, codec, shape).publish("Jürgen");
-            assertThat(heard.take()).isEqualTo("Jürgen");
+            assertThat(received.take()).isEqualTo("Jürgen");
             assertThat(deliveries.take().message().header(Message.CONTENT_TYPE))
                     .hasValue(codec.contentType());
         }

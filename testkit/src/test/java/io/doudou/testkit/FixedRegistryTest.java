@@ -68,7 +68,7 @@ class FixedRegistryTest {
                 "http://a,,http://b",
                 "http://a,"
             })
-    void whatIsNoBaseUrlIsRefused(String address) {
+    void anInvalidBaseUrlIsRefused(String address) {
         assertThatThrownBy(() -> Registry.fixed(Map.of("usersvc", address)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the address of service usersvc is \"")

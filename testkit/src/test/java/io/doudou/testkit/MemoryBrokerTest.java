@@ -36,7 +36,7 @@ class MemoryBrokerTest {
     private final Broker broker = Broker.inMemory(ticker, new Random(3));
     private final LinkedBlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
     private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch may = new CountDownLatch(1);
+    private final CountDownLatch gate = new CountDownLatch(1);
 
     @AfterEach
     void close() {
@@ -119,7 +119,7 @@ class MemoryBrokerTest {
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("a subscriber of orders is too slow");
         publisher.join();
-        may.countDown();
+        gate.countDown();
         slow.close();
         broker.publish("orders", Message.of("last"));
         assertThat(received.take().message().text()).isEqualTo("0");
@@ -133,7 +133,7 @@ class MemoryBrokerTest {
                 broker.subscribe(
                         "orders",
                         delivery -> {
-                            may.await();
+                            gate.await();
                             received.add(delivery);
                         },
                         Terms.alone().timeLimit(HOUR).drain(SECOND));
@@ -142,7 +142,7 @@ class MemoryBrokerTest {
         }
         var closing = Thread.ofVirtual().start(subscription::close);
         ticker.awaitSleepers(WATCH + 1);
-        may.countDown();
+        gate.countDown();
         closing.join();
         assertThat(received).hasSize(10);
     }
@@ -154,7 +154,7 @@ class MemoryBrokerTest {
                         "orders",
                         delivery -> {
                             begun.countDown();
-                            awaitStubbornly(may);
+                            awaitUninterruptibly(gate);
                             received.add(delivery);
                         },
                         Terms.alone().timeLimit(HOUR).drain(SECOND));
@@ -164,12 +164,12 @@ class MemoryBrokerTest {
         ticker.awaitSleepers(WATCH + 1);
         ticker.advance(SECOND);
         closing.join();
-        may.countDown();
+        gate.countDown();
         assertThat(received.take().message().text()).isEqualTo("7");
     }
 
     @Test
-    void twoMillionMessagesPassASlowReceiverAndNeverMoreThanItsLimitWait() throws Exception {
+    void theBacklogStaysWithinItsLimitOverTwoMillionMessages() throws Exception {
         var count = 2_000_000;
         try (var system = Broker.inMemory(Ticker.system(), new Random(3))) {
             var seen = new AtomicLong();
@@ -194,7 +194,7 @@ class MemoryBrokerTest {
 
     private void hold(Delivery delivery) throws InterruptedException {
         begun.countDown();
-        may.await();
+        gate.await();
     }
 
     private void refuse(Delivery delivery) {
@@ -210,7 +210,7 @@ class MemoryBrokerTest {
         }
     }
 
-    private static void awaitStubbornly(CountDownLatch latch) {
+    private static void awaitUninterruptibly(CountDownLatch latch) {
         while (true) {
             try {
                 latch.await();

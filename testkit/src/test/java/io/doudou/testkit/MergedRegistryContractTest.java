@@ -72,7 +72,9 @@ class MergedRegistryContractTest extends RegistryContract {
         var here = Registry.inMemory();
         var silent = new SnapshotWatch(_ -> {});
         here.register(service("1"));
-        try (var both = Registry.merged(List.of(new Away(Optional.of(silent)), here));
+        try (var both =
+                        Registry.merged(
+                                List.of(new UnavailableRegistry(Optional.of(silent)), here));
                 var watch = both.watch("usersvc")) {
             assertThat(watch.next()).hasValue(List.of(service("1")));
             here.register(service("2"));
@@ -85,12 +87,13 @@ class MergedRegistryContractTest extends RegistryContract {
     @Test
     void anOperationFailsOnlyWhenAllRegistriesAreDown() {
         var here = Registry.inMemory();
-        try (var both = Registry.merged(List.of(new Away(), here))) {
+        try (var both = Registry.merged(List.of(new UnavailableRegistry(), here))) {
             both.register(service("1"));
             assertThat(both.lookup("usersvc")).isEqualTo(List.of(service("1")));
             assertThat(both.list()).containsExactly("usersvc");
         }
-        try (var none = Registry.merged(List.of(new Away(), new Away()))) {
+        try (var none =
+                Registry.merged(List.of(new UnavailableRegistry(), new UnavailableRegistry()))) {
             assertThatThrownBy(() -> none.lookup("usersvc"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessage("the registry is away")
@@ -99,39 +102,39 @@ class MergedRegistryContractTest extends RegistryContract {
     }
 
     /** A registry whose server cannot be reached; it may still open a watch, which waits. */
-    private record Away(Optional<Watch> waiting) implements Registry {
+    private record UnavailableRegistry(Optional<Watch> waiting) implements Registry {
 
-        Away() {
+        UnavailableRegistry() {
             this(Optional.empty());
         }
 
-        private static Unreachable away() {
+        private static Unreachable unavailable() {
             return new Unreachable("the registry is away");
         }
 
         @Override
         public void register(Service service) {
-            throw away();
+            throw unavailable();
         }
 
         @Override
         public void deregister(Service service) {
-            throw away();
+            throw unavailable();
         }
 
         @Override
         public List<Service> lookup(String name) {
-            throw away();
+            throw unavailable();
         }
 
         @Override
         public List<String> list() {
-            throw away();
+            throw unavailable();
         }
 
         @Override
         public Watch watch(String name) {
-            return waiting.orElseThrow(Away::away);
+            return waiting.orElseThrow(UnavailableRegistry::unavailable);
         }
 
         @Override

@@ -22,7 +22,7 @@ class RequiredToolTest {
 
     @TempDir private Path folder;
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @Test
     void aProgramOnThePathIsFound() throws IOException {
@@ -43,7 +43,7 @@ class RequiredToolTest {
         assertThatExceptionOfType(TestAbortedException.class)
                 .isThrownBy(() -> require(Map.of()))
                 .withMessageContaining("apt-get install no-such-program");
-        assertThat(said.toString(UTF_8)).contains("apt-get install no-such-program");
+        assertThat(output.toString(UTF_8)).contains("apt-get install no-such-program");
     }
 
     @Test
@@ -54,7 +54,7 @@ class RequiredToolTest {
     }
 
     private Path require(Map<String, String> environment) {
-        return TOOL.require(environment, new PrintStream(said, true, UTF_8));
+        return TOOL.require(environment, new PrintStream(output, true, UTF_8));
     }
 
     private static Path program(Path folder) throws IOException {

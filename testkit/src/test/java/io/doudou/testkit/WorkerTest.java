@@ -36,9 +36,12 @@ class WorkerTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private final List<Duration> pauses = new CopyOnWriteArrayList<>();
-    private final Workers workers = new Workers(new Sleepless());
+    private final Workers workers = new Workers(new NonSleepingTicker());
 
-    /** The exceptions that the task throws, in order; for a {@link Fine} it returns normally. */
+    /**
+     * The exceptions that the task throws, in order; for a {@link NormalReturn} it returns
+     * normally.
+     */
     private final BlockingQueue<Throwable> next = new LinkedBlockingQueue<>();
 
     private final LogLines log = new LogLines(Worker.class);
@@ -55,7 +58,7 @@ class WorkerTest {
         next.add(new InterruptedException());
         next.add(new NoClassDefFoundError("gone"));
         next.add(new StackOverflowError());
-        next.add(new Speechless());
+        next.add(new UnprintableException());
         workOff("renewal");
     }
 
@@ -77,13 +80,13 @@ class WorkerTest {
         var seen = new LinkedBlockingQueue<WorkerStatus>();
         next.add(new IllegalStateException("first"));
         next.add(
-                new Fine(
+                new NormalReturn(
                         () -> {
                             worker.recovered();
                             seen.add(worker.status());
                             throw new IllegalStateException("second");
                         }));
-        next.add(new Fine(() -> seen.add(worker.status())));
+        next.add(new NormalReturn(() -> seen.add(worker.status())));
         worker.start();
         assertThat(seen.take().failingSince()).isEmpty();
         assertThat(seen.take().failingSince()).contains(NOW);
@@ -124,7 +127,7 @@ class WorkerTest {
 
     @Test
     void anInterruptThatTheTaskLeavesBehindDoesNotReachTheNextOne() throws InterruptedException {
-        next.add(new Fine(() -> Thread.currentThread().interrupt()));
+        next.add(new NormalReturn(() -> Thread.currentThread().interrupt()));
         workOff("renewal");
         assertThat(workers.statuses()).allMatch(each -> each.restarts() == 0);
     }
@@ -132,7 +135,7 @@ class WorkerTest {
     @Test
     void pausesGrowUntilTheTaskWorksAgain() throws InterruptedException {
         LongStream.range(0, 8).forEach(_ -> next.add(new IllegalStateException()));
-        next.add(new Fine(() -> {}));
+        next.add(new NormalReturn(() -> {}));
         next.add(new IllegalStateException());
         workOff("renewal");
         assertThat(pauses.stream().map(Duration::toMillis))
@@ -145,7 +148,7 @@ class WorkerTest {
         var first = new IllegalStateException("first");
         next.add(first);
         next.add(new IllegalStateException("second"));
-        next.add(new Fine(() -> {}));
+        next.add(new NormalReturn(() -> {}));
         workOff("renewal");
         assertThat(log.records())
                 .extracting(LogRecord::getLevel, LogRecord::getMessage, LogRecord::getThrown)
@@ -162,8 +165,8 @@ class WorkerTest {
         next.add(new IllegalStateException("first"));
         next.add(new IllegalStateException("second"));
         var seen = new LinkedBlockingQueue<WorkerStatus>();
-        next.add(new Fine(() -> seen.addAll(workers.statuses())));
-        next.add(new Fine(() -> seen.addAll(workers.statuses())));
+        next.add(new NormalReturn(() -> seen.addAll(workers.statuses())));
+        next.add(new NormalReturn(() -> seen.addAll(workers.statuses())));
         workers.create("renewal", this::task).start();
         var failing = seen.take();
         assertThat(failing.isRunning()).isTrue();
@@ -182,7 +185,7 @@ class WorkerTest {
     @Test
     void theRestartsOfAWorkerThatHasEndedStillCount() throws InterruptedException {
         next.add(new IllegalStateException());
-        next.add(new Fine(() -> {}));
+        next.add(new NormalReturn(() -> {}));
         var worker = workOff("orders");
         worker.close();
         worker.join();
@@ -194,7 +197,7 @@ class WorkerTest {
     void closingInterruptsTheTaskAndThenRunsTheFinalStep() throws InterruptedException {
         var begun = new CountDownLatch(1);
         var ended = new CountDownLatch(1);
-        next.add(new Fine(begun::countDown));
+        next.add(new NormalReturn(begun::countDown));
         var worker =
                 workers.create("renewal", this::task)
                         .atEnd(
@@ -213,7 +216,7 @@ class WorkerTest {
     @Test
     void aTaskMayCloseItsOwnWorker() throws InterruptedException {
         var worker = workers.create("once", this::task);
-        next.add(new Fine(worker::close));
+        next.add(new NormalReturn(worker::close));
         worker.start();
         worker.join();
         assertThat(workers.statuses()).isEmpty();
@@ -231,7 +234,7 @@ class WorkerTest {
     @Test
     void aPlatformThreadIsUsedWhereOneIsAskedFor() throws InterruptedException {
         var isVirtual = new LinkedBlockingQueue<Boolean>();
-        next.add(new Fine(() -> isVirtual.add(Thread.currentThread().isVirtual())));
+        next.add(new NormalReturn(() -> isVirtual.add(Thread.currentThread().isVirtual())));
         workers.create("loop", this::task).onPlatformThread().start();
         assertThat(isVirtual.take()).isFalse();
     }
@@ -239,7 +242,7 @@ class WorkerTest {
     /** Starts a worker, and waits until its task has done everything in {@link #next}. */
     private Worker workOff(String name) throws InterruptedException {
         var worked = new CountDownLatch(1);
-        next.add(new Fine(worked::countDown));
+        next.add(new NormalReturn(worked::countDown));
         var worker = workers.create(name, this::task);
         worker.start();
         worked.await();
@@ -248,7 +251,7 @@ class WorkerTest {
 
     private void task() throws Exception {
         switch (next.take()) {
-            case Fine fine -> fine.action.run();
+            case NormalReturn normal -> normal.action.run();
             case Exception failure -> throw failure;
             case Error failure -> throw failure;
             case Throwable other -> throw new AssertionError(other);
@@ -256,17 +259,17 @@ class WorkerTest {
     }
 
     /** Lets the task do something and return. */
-    private static final class Fine extends Exception {
+    private static final class NormalReturn extends Exception {
         private static final long serialVersionUID = 1;
         private final transient Runnable action;
 
-        Fine(Runnable action) {
+        NormalReturn(Runnable action) {
             this.action = action;
         }
     }
 
     /** An exception that cannot describe itself. */
-    private static final class Speechless extends RuntimeException {
+    private static final class UnprintableException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -276,7 +279,7 @@ class WorkerTest {
     }
 
     /** A clock that stands still, and whose sleep returns at once. */
-    private final class Sleepless implements Ticker {
+    private final class NonSleepingTicker implements Ticker {
         @Override
         public long nanos() {
             return 0;

@@ -24,34 +24,37 @@ import java.util.regex.Pattern;
 class ArrowsTest {
 
     /** From the word to the end of its sentence; dots within package names do not end it. */
-    private static final Pattern SEES = Pattern.compile("Sees .*?\\.(?= |$)");
+    private static final Pattern USES = Pattern.compile("Uses .*?\\.(?= |$)");
 
     @ParameterizedTest
     @FieldSource("io.doudou.tidy.ProjectModule#SHIPPED")
-    void aModuleSeesOnlyWhatItMay(ProjectModule module) {
-        var wrong = forbidden(module, arrow -> !module.maySee(arrow.getTargetClass()));
+    void aModuleHasOnlyAllowedDependencies(ProjectModule module) {
+        var violations =
+                forbidden(module, dependency -> !module.mayDependOn(dependency.getTargetClass()));
 
-        assertThat(wrong).as(module.folder() + " has forbidden dependencies").isEmpty();
+        assertThat(violations).as(module.folder() + " has forbidden dependencies").isEmpty();
     }
 
     @ParameterizedTest
     @FieldSource("io.doudou.tidy.ProjectModule#SHIPPED")
     void aModuleKeepsToItsPackages(ProjectModule module) {
-        var strangers =
+        var foreignPackages =
                 module.classes().stream()
                         .map(JavaClass::getPackageName)
                         .filter(name -> !module.owns(name))
                         .distinct()
                         .toList();
 
-        assertThat(strangers).as("packages that do not belong in " + module.folder()).isEmpty();
+        assertThat(foreignPackages)
+                .as("packages that do not belong in " + module.folder())
+                .isEmpty();
     }
 
     @Test
-    void theCommandSeesHttpOnlyWhereItIsAServiceOrLivesInOne() {
-        var wrong = forbidden(ProjectModule.CLI, arrow -> !maySeeInCli(arrow));
+    void onlyLiveAndSeedOfTheCliDependOnHttp() {
+        var violations = forbidden(ProjectModule.CLI, dependency -> !maySeeInCli(dependency));
 
-        assertThat(wrong).as("only live and seed may use a service").isEmpty();
+        assertThat(violations).as("only live and seed may use a service").isEmpty();
     }
 
     @Test
@@ -62,23 +65,26 @@ class ArrowsTest {
                 .check(ProjectModule.classes(ProjectModule.SHIPPED));
     }
 
-    /** Each package-info.java lists the package's dependencies: "Sees fault and time". */
+    /** Each package-info.java lists the package's dependencies: "Uses fault and time". */
     @ParameterizedTest
     @FieldSource("io.doudou.tidy.ProjectModule#DESCRIBED")
-    void aPackageSeesOnlyThoseOfItsModuleThatItsDescriptionSays(ProjectModule module) {
-        var wrong =
+    void packageDependenciesAreListedInPackageInfo(ProjectModule module) {
+        var violations =
                 forbidden(
                         module,
-                        arrow -> isArrowWithin(module, arrow) && !isDescribed(module, arrow));
+                        dependency ->
+                                isWithinModule(module, dependency)
+                                        && !isDescribed(module, dependency));
 
-        assertThat(wrong).as("dependencies missing in package-info.java").isEmpty();
+        assertThat(violations).as("dependencies missing in package-info.java").isEmpty();
     }
 
     @Test
-    void readerAndWriterOfTheGeneratorNeverMeet() {
-        var meetings = forbidden(ProjectModule.GENERATOR, arrow -> !maySeeInGenerator(arrow));
+    void readerAndWriterOfTheGeneratorAreIndependent() {
+        var violations =
+                forbidden(ProjectModule.GENERATOR, dependency -> !maySeeInGenerator(dependency));
 
-        assertThat(meetings).as("read and write may share only model").isEmpty();
+        assertThat(violations).as("read and write may share only model").isEmpty();
     }
 
     /**
@@ -86,14 +92,14 @@ class ArrowsTest {
      * but no service types.
      */
     @Test
-    void theProtocolOfGossipNeverLearnsWhatAServiceIs() {
-        var wrong = forbidden(ProjectModule.GOSSIP, arrow -> !maySeeInGossip(arrow));
+    void theGossipProtocolDoesNotDependOnServiceTypes() {
+        var violations = forbidden(ProjectModule.GOSSIP, dependency -> !maySeeInGossip(dependency));
 
-        assertThat(wrong).as("discovery -> gossip -> gossip.wire").isEmpty();
+        assertThat(violations).as("discovery -> gossip -> gossip.wire").isEmpty();
     }
 
     @Test
-    void nothingStaticEverChanges() {
+    void allStaticFieldsAreFinal() {
         var changing =
                 ProjectModule.classes(ProjectModule.SHIPPED).stream()
                         .flatMap(type -> type.getFields().stream())
@@ -106,14 +112,14 @@ class ArrowsTest {
     }
 
     @Test
-    void theEngineIsInNoPublicSignature() {
+    void nettyAndJacksonAreInNoPublicSignature() {
         var shown =
                 ProjectModule.classes(ProjectModule.RUNNING).stream()
                         .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(type -> ProjectModule.isForUsers(type.getPackageName()))
+                        .filter(type -> ProjectModule.isExported(type.getPackageName()))
                         .flatMap(Signatures::visible)
                         .filter(seen -> seen.name().matches("(io\\.netty|com\\.fasterxml)\\..*"))
-                        .map(Signatures.Seen::toString)
+                        .map(Signatures.ExposedType::toString)
                         .toList();
 
         assertThat(shown).as("library types exposed in the public API").isEmpty();
@@ -129,34 +135,39 @@ class ArrowsTest {
                 .toList();
     }
 
-    private static String names(Dependency arrow) {
-        return arrow.getOriginClass().getName() + " -> " + arrow.getTargetClass().getName();
+    private static String names(Dependency dependency) {
+        return dependency.getOriginClass().getName()
+                + " -> "
+                + dependency.getTargetClass().getName();
     }
 
-    private static boolean isArrowWithin(ProjectModule module, Dependency arrow) {
-        var origin = arrow.getOriginClass().getPackageName();
-        var target = arrow.getTargetClass().getBaseComponentType().getPackageName();
+    private static boolean isWithinModule(ProjectModule module, Dependency dependency) {
+        var origin = dependency.getOriginClass().getPackageName();
+        var target = dependency.getTargetClass().getBaseComponentType().getPackageName();
         return !origin.equals(target) && module.owns(target);
     }
 
-    private static boolean isDescribed(ProjectModule module, Dependency arrow) {
-        var origin = arrow.getOriginClass().getPackageName().replace('.', '/');
-        var target = arrow.getTargetClass().getBaseComponentType().getPackageName();
+    private static boolean isDescribed(ProjectModule module, Dependency dependency) {
+        var origin = dependency.getOriginClass().getPackageName().replace('.', '/');
+        var target = dependency.getTargetClass().getBaseComponentType().getPackageName();
         var info = module.source(origin + "/package-info.java");
-        var sees = SEES.matcher(SourceTree.read(info).replaceAll("\\s+\\*\\s", " "));
-        return sees.find()
-                && sees.group().contains("{@code " + target.substring("io.doudou.".length()) + "}");
+        var uses = USES.matcher(SourceTree.read(info).replaceAll("\\s+\\*\\s", " "));
+        return uses.find()
+                && uses.group().contains("{@code " + target.substring("io.doudou.".length()) + "}");
     }
 
-    private static boolean maySeeInCli(Dependency arrow) {
-        return arrow.getOriginClass().getPackageName().matches("io\\.doudou\\.cli\\.(live|seed)")
-                || !arrow.getTargetClass().getName().matches("io\\.doudou\\.(app|http)\\..*");
+    private static boolean maySeeInCli(Dependency dependency) {
+        return dependency
+                        .getOriginClass()
+                        .getPackageName()
+                        .matches("io\\.doudou\\.cli\\.(live|seed)")
+                || !dependency.getTargetClass().getName().matches("io\\.doudou\\.(app|http)\\..*");
     }
 
     /** Writers may also use message descriptors, which are built from the model. */
-    private static boolean maySeeInGenerator(Dependency arrow) {
-        var origin = arrow.getOriginClass().getPackageName();
-        var target = arrow.getTargetClass().getPackageName();
+    private static boolean maySeeInGenerator(Dependency dependency) {
+        var origin = dependency.getOriginClass().getPackageName();
+        var target = dependency.getTargetClass().getPackageName();
         var generator = "io.doudou.generator";
         return origin.equals(generator)
                 || !target.startsWith(generator)
@@ -165,10 +176,10 @@ class ArrowsTest {
                 || (origin.equals(generator + ".write") && target.equals(generator + ".shape"));
     }
 
-    private static boolean maySeeInGossip(Dependency arrow) {
-        var target = arrow.getTargetClass().getBaseComponentType().getPackageName();
+    private static boolean maySeeInGossip(Dependency dependency) {
+        var target = dependency.getTargetClass().getBaseComponentType().getPackageName();
         var allowed =
-                switch (arrow.getOriginClass().getPackageName()) {
+                switch (dependency.getOriginClass().getPackageName()) {
                     case "io.doudou.gossip.wire" -> List.of("io.doudou.gossip.wire");
                     case "io.doudou.gossip" ->
                             List.of(

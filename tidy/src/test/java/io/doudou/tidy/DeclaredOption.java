@@ -23,7 +23,7 @@ record DeclaredOption(Option<?> option, JavaField constant, String comment) {
     private static final Pattern TAG = Pattern.compile("\\{@\\w+\\s+([^}]*)}");
 
     /** The words that begin a comment's sentence about a machine-dependent default. */
-    private static final Pattern DEPENDS = Pattern.compile("Unless[\\s*]+chosen");
+    private static final Pattern MACHINE_DEPENDENT = Pattern.compile("Unless[\\s*]+chosen");
 
     /** Every option that a running service reads, in the order of their names. */
     static List<DeclaredOption> all() {
@@ -39,17 +39,19 @@ record DeclaredOption(Option<?> option, JavaField constant, String comment) {
     /** Its row in the table of the documentation. */
     String row(List<DeclaredOption> all) {
         return "| `%s` | %s | %s | %s |"
-                .formatted(option.key(), fallback(), option.rule(), sentence(all));
+                .formatted(option.key(), defaultValue(), option.rule(), description(all));
     }
 
     /** The default as an operator would write it, unless the comment calls it machine-dependent. */
-    private String fallback() {
+    private String defaultValue() {
         var shown = Settings.none().list(List.of(option)).getFirst().fallback();
-        return shown.isEmpty() || DEPENDS.matcher(comment).find() ? "" : "`" + shown + "`";
+        return shown.isEmpty() || MACHINE_DEPENDENT.matcher(comment).find()
+                ? ""
+                : "`" + shown + "`";
     }
 
     /** The comment as plain text, with references to other options replaced by their keys. */
-    private String sentence(List<DeclaredOption> all) {
+    private String description(List<DeclaredOption> all) {
         var text = comment.replaceAll("\\n\\s*\\*", "\n").replaceAll("<p>", "");
         var named = LINK.matcher(text).replaceAll(link -> "`" + key(all, link) + "`");
         return TAG.matcher(named).replaceAll("`$1`").replaceAll("\\s+", " ").strip();

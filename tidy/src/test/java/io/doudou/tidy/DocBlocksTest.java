@@ -40,17 +40,19 @@ class DocBlocksTest {
     private static List<String> check(Path page) {
         var problems = new ArrayList<String>();
         var text = SourceTree.read(page);
-        var wanted = BLOCK.matcher(text).replaceAll(block -> wanted(page, text, block, problems));
+        var expected =
+                BLOCK.matcher(text).replaceAll(block -> expected(page, text, block, problems));
         if (SourceTree.isUpdating()) {
-            SourceTree.write(page, wanted);
-        } else if (!wanted.equals(text)) {
+            SourceTree.write(page, expected);
+        } else if (!expected.equals(text)) {
             problems.add(SourceTree.relative(page) + " differs from its examples");
         }
         return problems;
     }
 
     /** The expected block, ready to replace the current one. */
-    private static String wanted(Path page, String text, MatchResult block, List<String> problems) {
+    private static String expected(
+            Path page, String text, MatchResult block, List<String> problems) {
         var where = SourceTree.relative(page) + ":" + SourceTree.line(text, block.start());
         var code = block.group("file") == null ? "" : region(block);
         if (code.isEmpty()) {

@@ -15,27 +15,28 @@ class FaultsTest {
 
     private static final String RUNNING =
             "(core|gomicro|grpc|http(-\\w+)?|management|protobuf|security|websocket)/src/main/.*";
-    private static final Pattern MADE =
+    private static final Pattern CODE_IN_SOURCE =
             Pattern.compile("(?:\\b[45]\\d\\d|\\w*[sS]tatus),\\s+\"([a-z-]+(?:\\.[a-z-]+)?)\"");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *\\*.*$");
-    private static final Pattern LISTED = Pattern.compile("(?m)^\\|[^|]+\\| `([a-z.-]+)` \\| \\S");
+    private static final Pattern CODE_IN_PAGE =
+            Pattern.compile("(?m)^\\|[^|]+\\| `([a-z.-]+)` \\| \\S");
 
     @Test
     void thePageListsEveryFault() {
         var page = SourceTree.read("docs/faults.md");
 
-        assertThat(codes(LISTED, Stream.of(page)))
+        assertThat(codes(CODE_IN_PAGE, Stream.of(page)))
                 .as("docs/faults.md")
-                .containsExactlyInAnyOrderElementsOf(made());
+                .containsExactlyInAnyOrderElementsOf(codesInSources());
     }
 
-    private static Set<String> made() {
+    private static Set<String> codesInSources() {
         var sources =
                 SourceTree.java().stream()
                         .filter(path -> SourceTree.relative(path).matches(RUNNING))
                         .map(SourceTree::read)
                         .map(source -> COMMENT.matcher(source).replaceAll(""));
-        return codes(MADE, sources);
+        return codes(CODE_IN_SOURCE, sources);
     }
 
     private static Set<String> codes(Pattern pattern, Stream<String> texts) {

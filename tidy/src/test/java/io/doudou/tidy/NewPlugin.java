@@ -33,14 +33,14 @@ final class NewPlugin {
     private static final String USAGE =
             "dev/new-plugin NAME [registry|broker|transport|codec]... [--outside FOLDER]";
 
-    private final Path home;
+    private final Path root;
     private final String name;
     private final List<String> kinds;
     private final boolean isModule;
     private final Path folder;
 
-    private NewPlugin(Path home, String name, List<String> kinds, boolean isModule, Path folder) {
-        this.home = home;
+    private NewPlugin(Path root, String name, List<String> kinds, boolean isModule, Path folder) {
+        this.root = root;
         this.name = name;
         this.kinds = kinds;
         this.isModule = isModule;
@@ -69,7 +69,7 @@ final class NewPlugin {
      *
      * @throws IllegalArgumentException with the reason, when it cannot be generated
      */
-    static NewPlugin of(Path home, List<String> words) {
+    static NewPlugin of(Path root, List<String> words) {
         var rest = new ArrayList<>(words);
         var outside = rest.indexOf("--outside");
         var isModule = outside < 0;
@@ -80,17 +80,17 @@ final class NewPlugin {
         require(
                 NAME.matcher(name).matches(),
                 name + ": a name is letters and digits, such as acme");
-        var folder = isModule ? home.resolve(name) : Path.of(rest.remove(outside));
+        var folder = isModule ? root.resolve(name) : Path.of(rest.remove(outside));
         rest.remove("--outside");
         var kinds = rest.isEmpty() ? List.of("registry") : List.copyOf(new TreeSet<>(rest));
         require(KINDS.containsAll(kinds), USAGE);
         require(!Files.exists(folder), folder + " is there already");
-        return new NewPlugin(home, name, kinds, isModule, folder);
+        return new NewPlugin(root, name, kinds, isModule, folder);
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 
@@ -101,7 +101,7 @@ final class NewPlugin {
             Files.writeString(target, file.getValue());
         }
         if (isModule) {
-            var pom = home.resolve("pom.xml");
+            var pom = root.resolve("pom.xml");
             var text = Files.readString(pom);
             var module = "    <module>" + name + "</module>\n";
             Files.writeString(pom, text.replace(NEXT_MODULE, module + NEXT_MODULE));
@@ -114,13 +114,13 @@ final class NewPlugin {
         var test = main.replace("/main/", "/test/");
         var files = new LinkedHashMap<String, String>();
         files.put("pom.xml", filled(isModule ? "module.xml" : "outside.xml"));
-        files.put("README.md", filled((isOnSystem() ? "system" : CODEC) + "/README.md"));
+        files.put("README.md", filled((needsExternalSystem() ? "system" : CODEC) + "/README.md"));
         if (isModule) {
             files.put("src/main/java/module-info.java", filled("module-info.java"));
         }
         files.put("src/main/resources/META-INF/services/io.doudou.plugin.Plugin", providers("\n"));
         addAll(files, "java/sample", main);
-        if (isOnSystem()) {
+        if (needsExternalSystem()) {
             addAll(files, "system/java/sample", main);
         }
         for (var kind : kinds) {
@@ -130,12 +130,12 @@ final class NewPlugin {
         return files;
     }
 
-    private boolean isOnSystem() {
+    private boolean needsExternalSystem() {
         return !kinds.equals(List.of(CODEC));
     }
 
     private void addAll(Map<String, String> files, String from, String to) throws IOException {
-        try (var templates = Files.list(home.resolve(TEMPLATES).resolve(from))) {
+        try (var templates = Files.list(root.resolve(TEMPLATES).resolve(from))) {
             for (var template : templates.sorted().toList()) {
                 var file = template.getFileName().toString();
                 files.put(to + filledWords(file), filled(from + "/" + file));
@@ -144,10 +144,10 @@ final class NewPlugin {
     }
 
     private String filled(String template) throws IOException {
-        var text = Files.readString(home.resolve(TEMPLATES).resolve(template));
+        var text = Files.readString(root.resolve(TEMPLATES).resolve(template));
         return filledWords(
                 text.replace("VERSION", version())
-                        .replace("KINDS", sentence())
+                        .replace("KINDS", kindsText())
                         .replace("ENTRY", "{@code " + plugin(kinds.getFirst()) + "}")
                         .replace("            PROVIDERS;", providers(",\n").stripTrailing() + ";")
                         .replace("io.doudou.sample", javaPackage()));
@@ -160,7 +160,7 @@ final class NewPlugin {
     }
 
     private String version() throws IOException {
-        var version = VERSION.matcher(Files.readString(home.resolve("pom.xml")));
+        var version = VERSION.matcher(Files.readString(root.resolve("pom.xml")));
         require(version.find(), "the root POM has no version");
         return version.group(1);
     }
@@ -170,7 +170,7 @@ final class NewPlugin {
     }
 
     /** {@code Registry and broker}. */
-    private String sentence() {
+    private String kindsText() {
         return capital(String.join(" and ", kinds));
     }
 

@@ -32,11 +32,11 @@ import javax.tools.ToolProvider;
 /** Checks that a generated plugin compiles, is discovered, and fails all its contract tests. */
 class NewPluginTest {
 
-    @TempDir private Path above;
+    @TempDir private Path tempDir;
 
     @Test
     void aPluginOutsideCompilesIsFoundAndFailsEveryTestOfItsContracts() throws Exception {
-        var folder = above.resolve("our-acme");
+        var folder = tempDir.resolve("our-acme");
         script("acme", "registry", "broker", "transport", "codec", "--outside", folder.toString());
         var classes = compiled(folder);
 
@@ -51,44 +51,44 @@ class NewPluginTest {
 
     @Test
     void aModuleIsBuiltWithAllOthers() throws IOException {
-        var home = copyOfTheRoot();
-        NewPlugin.of(home, List.of("acme", "broker")).write();
+        var root = copyOfTheRoot();
+        NewPlugin.of(root, List.of("acme", "broker")).write();
 
-        compiled(home.resolve("acme"));
-        assertThat(home.resolve("pom.xml")).content().contains("<module>acme</module>");
-        assertThat(home.resolve("acme/src/main/java/module-info.java"))
+        compiled(root.resolve("acme"));
+        assertThat(root.resolve("pom.xml")).content().contains("<module>acme</module>");
+        assertThat(root.resolve("acme/src/main/java/module-info.java"))
                 .content()
                 .contains("module io.doudou.acme {", "io.doudou.acme.AcmeBrokerPlugin;");
-        assertThat(home.resolve("acme/src/main/java/io/doudou/acme/AcmeRegistry.java"))
+        assertThat(root.resolve("acme/src/main/java/io/doudou/acme/AcmeRegistry.java"))
                 .doesNotExist();
-        assertThatThrownBy(() -> NewPlugin.of(home, List.of("acme")))
+        assertThatThrownBy(() -> NewPlugin.of(root, List.of("acme")))
                 .hasMessageContaining("is there already");
     }
 
     @Test
     void aCodecNeedsNoSystemAndHasNoSettings() throws IOException {
-        var home = copyOfTheRoot();
-        NewPlugin.of(home, List.of("cbor", "codec")).write();
+        var root = copyOfTheRoot();
+        NewPlugin.of(root, List.of("cbor", "codec")).write();
 
-        compiled(home.resolve("cbor"));
-        assertThat(home.resolve("cbor/README.md")).content().contains("GDD_RPC_CODEC=cbor");
-        assertThat(home.resolve("cbor/src/main/java/io/doudou/cbor/CborOptions.java"))
+        compiled(root.resolve("cbor"));
+        assertThat(root.resolve("cbor/README.md")).content().contains("GDD_RPC_CODEC=cbor");
+        assertThat(root.resolve("cbor/src/main/java/io/doudou/cbor/CborOptions.java"))
                 .doesNotExist();
     }
 
     @Test
-    void whatCannotBeBegunIsRefused() {
+    void invalidArgumentsAreRejected() {
         for (var words :
                 List.of(
                         List.<String>of(),
                         List.of("acme", "cache"),
                         List.of("--outside", "x"),
                         List.of("acme", "--outside"))) {
-            assertThatThrownBy(() -> NewPlugin.of(above, words))
+            assertThatThrownBy(() -> NewPlugin.of(tempDir, words))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith("dev/new-plugin NAME");
         }
-        assertThatThrownBy(() -> NewPlugin.of(above, List.of("Acme")))
+        assertThatThrownBy(() -> NewPlugin.of(tempDir, List.of("Acme")))
                 .hasMessageContaining("a name is letters and digits");
     }
 
@@ -96,23 +96,23 @@ class NewPluginTest {
         var command = new ArrayList<>(List.of(SourceTree.ROOT + "/dev/new-plugin"));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readAllBytes());
-        assertThat(process.waitFor()).as(said).isZero();
-        assertThat(said).contains("docs/plugins.md");
+        var output = new String(process.getInputStream().readAllBytes());
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("docs/plugins.md");
     }
 
     /** Copies the parts of the project root that a new module needs. */
     private Path copyOfTheRoot() throws IOException {
         var templates = Path.of("tidy/src/test/resources/new-plugin");
-        Files.copy(SourceTree.ROOT.resolve("pom.xml"), above.resolve("pom.xml"));
+        Files.copy(SourceTree.ROOT.resolve("pom.xml"), tempDir.resolve("pom.xml"));
         try (var files = Files.walk(SourceTree.ROOT.resolve(templates))) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                var copy = above.resolve(SourceTree.ROOT.relativize(file));
+                var copy = tempDir.resolve(SourceTree.ROOT.relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }
         }
-        return above;
+        return tempDir;
     }
 
     /** Compiles sources and tests as strictly as a module, next to the service file. */
@@ -167,7 +167,7 @@ class NewPluginTest {
         var before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
         try {
-            LauncherFactory.create().execute(request, new Ends(outcomes));
+            LauncherFactory.create().execute(request, new OutcomeListener(outcomes));
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -175,14 +175,16 @@ class NewPluginTest {
     }
 
     /** Notes how each test ends. */
-    private record Ends(List<String> outcomes) implements TestExecutionListener {
+    private record OutcomeListener(List<String> outcomes) implements TestExecutionListener {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             if (test.isTest()) {
                 outcomes.add(
                         test.getDisplayName()
                                 + " "
-                                + result.getThrowable().map(Ends::messages).orElse("went well"));
+                                + result.getThrowable()
+                                        .map(OutcomeListener::messages)
+                                        .orElse("went well"));
             }
         }
 

@@ -44,7 +44,7 @@ class OptionsTest {
     }
 
     @Test
-    void everyOptionHasASentence() {
+    void everyOptionHasADocComment() {
         assertThat(DeclaredOption.all())
                 .as("a documentation comment above the constant")
                 .noneMatch(option -> option.comment().isEmpty());

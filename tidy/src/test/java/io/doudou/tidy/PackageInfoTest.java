@@ -28,7 +28,7 @@ class PackageInfoTest {
         assertThat(wrong)
                 .as(
                         "package-info.java: a comment of 5 to 15 lines (what lives here, what it"
-                                + " may see, where to begin reading) and @NullMarked")
+                                + " may use, where to begin reading) and @NullMarked")
                 .isEmpty();
     }
 

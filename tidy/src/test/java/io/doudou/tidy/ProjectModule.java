@@ -17,12 +17,12 @@ import java.util.stream.Stream;
  *
  * @param folder the folder, which is also the last word of the artifact
  * @param packages the package prefixes that live here
- * @param sees prefixes of packages of other modules and of libraries
+ * @param dependencies prefixes of packages of other modules and of libraries
  */
-record ProjectModule(String folder, List<String> packages, List<String> sees) {
+record ProjectModule(String folder, List<String> packages, List<String> dependencies) {
 
     /** Dependencies that every module may use: the JDK, primitives, and nullness annotations. */
-    private static final List<String> GROUND =
+    private static final List<String> ALWAYS_ALLOWED =
             List.of("java", "javax", "jdk", "org.w3c.dom", "org.xml.sax", "", "org.jspecify");
 
     static final ProjectModule CORE =
@@ -207,9 +207,9 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
     }
 
     /** Whether a class of this module may use the other. */
-    boolean maySee(JavaClass other) {
+    boolean mayDependOn(JavaClass other) {
         var name = other.getBaseComponentType().getPackageName();
-        return Stream.of(packages, sees, GROUND)
+        return Stream.of(packages, dependencies, ALWAYS_ALLOWED)
                 .flatMap(List::stream)
                 .anyMatch(prefix -> isBelow(name, prefix));
     }
@@ -220,7 +220,7 @@ record ProjectModule(String folder, List<String> packages, List<String> sees) {
     }
 
     /** Whether the package is exported; the internal subpackages of http are not. */
-    static boolean isForUsers(String packageName) {
+    static boolean isExported(String packageName) {
         return !packageName.matches(
                 "io\\.doudou\\.(http\\..*|process|protobuf|grpc|gomicro|websocket)");
     }

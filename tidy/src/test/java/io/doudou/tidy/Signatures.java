@@ -15,7 +15,7 @@ final class Signatures {
      * @param where the member
      * @param name the type that it names, type arguments included
      */
-    record Seen(String where, String name) {
+    record ExposedType(String where, String name) {
 
         @Override
         public String toString() {
@@ -28,10 +28,10 @@ final class Signatures {
     /**
      * The types in the signatures of a class's public and protected members, and its supertypes.
      */
-    static Stream<Seen> visible(JavaClass type) {
+    static Stream<ExposedType> visible(JavaClass type) {
         var parents =
                 Stream.concat(type.getRawSuperclass().stream(), type.getRawInterfaces().stream())
-                        .map(parent -> new Seen(type.getName(), parent.getName()));
+                        .map(parent -> new ExposedType(type.getName(), parent.getName()));
         var members =
                 type.getMembers().stream()
                         .filter(Signatures::isVisible)
@@ -39,7 +39,11 @@ final class Signatures {
                                 member ->
                                         member.getAllInvolvedRawTypes().stream()
                                                 .map(JavaClass::getName)
-                                                .map(name -> new Seen(member.getFullName(), name)));
+                                                .map(
+                                                        name ->
+                                                                new ExposedType(
+                                                                        member.getFullName(),
+                                                                        name)));
         return Stream.concat(parents, members);
     }
 

@@ -1,7 +1,7 @@
 /**
  * KINDS on Sample.
  *
- * <p>Sees {@code core} and the client library of Sample. Begin with ENTRY.
+ * <p>Uses {@code core} and the client library of Sample. Begin with ENTRY.
  */
 @NullMarked
 package io.doudou.sample;

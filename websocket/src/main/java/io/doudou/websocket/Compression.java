@@ -17,9 +17,9 @@ import java.util.Map;
  * The negotiated per-message compression (RFC 7692). Each message is compressed independently, so
  * an idle connection holds no 32 KiB window for either direction.
  *
- * @param answer the header {@code Sec-WebSocket-Extensions} of the response
+ * @param responseHeader the header {@code Sec-WebSocket-Extensions} of the response
  */
-record Compression(WebSocketExtension extension, String answer) {
+record Compression(WebSocketExtension extension, String responseHeader) {
 
     /** Shorter messages gain little from compression. */
     private static final int BYTES_MIN = 1 << 10;

@@ -17,7 +17,7 @@ final class FaultMessage {
     static final String ACCEPT = "application/x-ndjson;faults=line";
     static final String FAULT = "fault ";
 
-    private static final byte[] BEGIN = FAULT.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PREFIX = FAULT.getBytes(StandardCharsets.US_ASCII);
 
     private FaultMessage() {}
 
@@ -27,13 +27,13 @@ final class FaultMessage {
 
     static byte[] message(Fault fault) {
         var document = new ProblemDocument(fault, "/", "").json();
-        var message = Arrays.copyOf(BEGIN, BEGIN.length + document.length);
-        System.arraycopy(document, 0, message, BEGIN.length, document.length);
+        var message = Arrays.copyOf(PREFIX, PREFIX.length + document.length);
+        System.arraycopy(document, 0, message, PREFIX.length, document.length);
         return message;
     }
 
     static boolean isFault(byte[] message) {
-        return message.length > BEGIN.length
-                && Arrays.equals(message, 0, BEGIN.length, BEGIN, 0, BEGIN.length);
+        return message.length > PREFIX.length
+                && Arrays.equals(message, 0, PREFIX.length, PREFIX, 0, PREFIX.length);
     }
 }

@@ -28,7 +28,7 @@ final class Handshake {
     private Handshake() {}
 
     /** Whether a request asks for a WebSocket upgrade, valid or not. */
-    static boolean isMeant(Head head) {
+    static boolean isUpgradeRequest(Head head) {
         return head.method().equals("GET")
                 && !head.isHttp2()
                 && has(head.headers(), "Upgrade", "websocket")
@@ -45,12 +45,12 @@ final class Handshake {
     }
 
     /** Whether the client speaks this version of the protocol. */
-    static boolean isOfThisVersion(HeaderList headers) {
+    static boolean isSupportedVersion(HeaderList headers) {
         return VERSION.equals(headers.get(VERSION_NAME));
     }
 
     /** The response to an unsupported version, which names the supported one. */
-    static Reply otherVersion(Head head) {
+    static Reply unsupportedVersion(Head head) {
         var fault = new Fault(426, "websocket.version", "Only WebSocket version 13 is supported.");
         var headers = HeaderList.of("Content-Type", ProblemDocument.TYPE, VERSION_NAME, VERSION);
         var document = new ProblemDocument(fault, head.target(), "").json();
@@ -83,7 +83,7 @@ final class Handshake {
         response += "Upgrade: websocket\r\nConnection: Upgrade\r\n";
         response += ACCEPT + ": " + accept(String.valueOf(headers.get(KEY))) + "\r\n";
         if (compression != null) {
-            response += "Sec-WebSocket-Extensions: " + compression.answer() + "\r\n";
+            response += "Sec-WebSocket-Extensions: " + compression.responseHeader() + "\r\n";
         }
         return (response + "\r\n").getBytes(StandardCharsets.US_ASCII);
     }

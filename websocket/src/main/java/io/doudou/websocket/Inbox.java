@@ -22,7 +22,7 @@ final class Inbox implements Source<byte[]> {
 
     private static final int BYTES_MAX = 64 << 10;
 
-    private final Runnable asked;
+    private final Runnable beforeRead;
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private long bytes;
@@ -31,10 +31,10 @@ final class Inbox implements Source<byte[]> {
     private @Nullable ServiceException failure;
 
     /**
-     * @param asked called before each message that is read
+     * @param beforeRead called before each message that is read
      */
-    Inbox(Runnable asked) {
-        this.asked = asked;
+    Inbox(Runnable beforeRead) {
+        this.beforeRead = beforeRead;
     }
 
     /** Adds a message, blocking while the queue is full; does nothing after {@link #close}. */
@@ -80,7 +80,7 @@ final class Inbox implements Source<byte[]> {
 
     @Override
     public byte @Nullable [] next() {
-        asked.run();
+        beforeRead.run();
         synchronized (this) {
             await();
             byte @Nullable [] message = messages.poll();

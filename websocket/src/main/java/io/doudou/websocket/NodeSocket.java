@@ -33,14 +33,14 @@ import java.util.Arrays;
 final class NodeSocket implements Source<byte[]> {
 
     private static final int READ_BYTES = 4 << 10;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final Link link;
     private final NodeCall call;
-    private final Frames received;
+    private final Frames decoder;
 
     /** Guarded by itself: the reader responds to pings while another thread sends values. */
-    private final Frames sent = Frames.writing(true, null);
+    private final Frames encoder = Frames.writing(true, null);
 
     private final byte[] buffer = new byte[READ_BYTES];
     private boolean isEnded;
@@ -48,12 +48,12 @@ final class NodeSocket implements Source<byte[]> {
     private volatile @Nullable Thread heartbeat;
 
     /** The exception from the source of the values to send. */
-    private volatile @Nullable Throwable unsendable;
+    private volatile @Nullable Throwable sourceFailure;
 
     NodeSocket(Link link, NodeCall call, int messageBytesMax) {
         this.link = link;
         this.call = call;
-        this.received = Frames.reading(false, null, messageBytesMax);
+        this.decoder = Frames.reading(false, null, messageBytesMax);
     }
 
     /**
@@ -65,7 +65,7 @@ final class NodeSocket implements Source<byte[]> {
         heartbeat =
                 Thread.ofVirtual()
                         .name("doudou-websocket-heartbeat")
-                        .start(() -> beat(ping, ticker));
+                        .start(() -> sendHeartbeats(ping, ticker));
         if (call.isSending()) {
             var scope = CallScope.current();
             var values = call.values();
@@ -82,7 +82,7 @@ final class NodeSocket implements Source<byte[]> {
      * Sends unsolicited pongs as a heartbeat (RFC 6455, 5.5.3). Pings are answered only within
      * {@link #next}, and the caller may take longer for a value than the node waits for a pong.
      */
-    private void beat(Duration ping, Ticker ticker) {
+    private void sendHeartbeats(Duration ping, Ticker ticker) {
         try {
             while (true) {
                 ticker.sleep(ping);
@@ -95,19 +95,19 @@ final class NodeSocket implements Source<byte[]> {
 
     /** Sends the values, then an empty message as their end; returns whether all were sent. */
     private boolean pump(Source<byte[]> values) {
-        var isMade = true;
+        var isProducing = true;
         try (values) {
             for (var json = values.next(); json != null; json = values.next()) {
-                isMade = false;
+                isProducing = false;
                 sendMessage(json);
-                isMade = true;
+                isProducing = true;
             }
-            isMade = false;
-            sendMessage(NOTHING);
+            isProducing = false;
+            sendMessage(EMPTY);
             return true;
         } catch (IOException | RuntimeException | Error failure) {
             // The reader sees that the connection is closed.
-            unsendable = isMade ? failure : null;
+            sourceFailure = isProducing ? failure : null;
             link.close();
             return false;
         }
@@ -118,9 +118,9 @@ final class NodeSocket implements Source<byte[]> {
     }
 
     private void send(WebSocketFrame frame) throws IOException {
-        synchronized (sent) {
+        synchronized (encoder) {
             var bytes = new ByteArrayOutputStream();
-            sent.write(frame, bytes);
+            encoder.write(frame, bytes);
             link.send(bytes.toByteArray());
         }
     }
@@ -155,21 +155,21 @@ final class NodeSocket implements Source<byte[]> {
     }
 
     private ServiceException failed(Unknown lost) {
-        var cause = unsendable;
+        var cause = sourceFailure;
         return cause == null
                 ? lost
                 : new Cancelled(call.label() + ": the values to send failed", cause);
     }
 
     private WebSocketFrame frame() throws IOException {
-        var frame = received.next();
+        var frame = decoder.next();
         while (frame == null) {
             var count = link.in().read(buffer, 0, buffer.length);
             if (count < 0) {
                 throw new Unknown(call.label() + ": the node has closed the connection");
             }
-            received.read(buffer, count);
-            frame = received.next();
+            decoder.read(buffer, count);
+            frame = decoder.next();
         }
         return frame;
     }
@@ -186,9 +186,9 @@ final class NodeSocket implements Source<byte[]> {
         isEnded = true;
         interrupt(heartbeat);
         var code = close.statusCode();
-        send(new CloseWebSocketFrame(Math.max(code, Closing.DONE.code()), ""));
-        if (code != Closing.DONE.code()) {
-            throw Closing.fault(code, close.reasonText());
+        send(new CloseWebSocketFrame(Math.max(code, CloseReason.NORMAL.code()), ""));
+        if (code != CloseReason.NORMAL.code()) {
+            throw CloseReason.fault(code, close.reasonText());
         }
     }
 

@@ -26,7 +26,7 @@ final class Outbox {
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
     private long bytes;
     private @Nullable WebSocketFrame pong;
-    private @Nullable Closing closing;
+    private @Nullable CloseReason closing;
     private boolean isEnded;
 
     /** Adds a message, blocking while the queue is full; does nothing once it is closing. */
@@ -48,7 +48,7 @@ final class Outbox {
     }
 
     /** Closes the connection after the queued messages, unless it is closing already. */
-    synchronized void close(Closing reason) {
+    synchronized void close(CloseReason reason) {
         if (closing == null) {
             closing = reason;
             notifyAll();
@@ -56,7 +56,7 @@ final class Outbox {
     }
 
     /** Discards the queued messages and closes the connection, unless it is closing already. */
-    synchronized void closeNow(Closing reason) {
+    synchronized void closeNow(CloseReason reason) {
         if (closing == null) {
             messages.clear();
         }

@@ -52,13 +52,13 @@ final class SocketCall implements Reply.Takeover {
      */
     record Limits(int messageBytesMax, Duration ping) {}
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /** How long a method may keep reading queued messages after its client has closed. */
-    private static final Duration READING = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long it may then take to end by itself. */
-    private static final Duration ENDING = Duration.ofSeconds(1);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int READ_BYTES = 4 << 10;
 
@@ -70,7 +70,7 @@ final class SocketCall implements Reply.Takeover {
     private final CompletableFuture<Reply> accepted = new CompletableFuture<>();
     private final Inbox inbox = new Inbox(() -> accepted.complete(new Reply.TakingOver(this)));
     private final Outbox outbox = new Outbox();
-    private volatile @Nullable Thread caller;
+    private volatile @Nullable Thread callThread;
     private volatile @Nullable Source<byte[]> values;
     private volatile boolean isOver;
     private volatile long receivedNanos;
@@ -97,7 +97,7 @@ final class SocketCall implements Reply.Takeover {
     Reply begin(Incoming request, HeaderList headers) throws Exception {
         var plain = request.call(new Argument(inbox)).with(headers);
         var call = procedure.takesStream() ? plain.with(inbox) : plain;
-        caller = Thread.ofVirtual().name("doudou-websocket-call").start(() -> call(call));
+        callThread = Thread.ofVirtual().name("doudou-websocket-call").start(() -> call(call));
         try {
             return accepted.get();
         } catch (ExecutionException failed) {
@@ -121,14 +121,14 @@ final class SocketCall implements Reply.Takeover {
                 }
                 case Outcome.Failed refused -> refuse(refused);
             }
-            outbox.close(Closing.DONE);
+            outbox.close(CloseReason.NORMAL);
         } catch (Fault failure) {
             fail(failure);
             accepted.completeExceptionally(failure);
         } catch (InterruptedException over) {
-            outbox.close(Closing.DONE);
+            outbox.close(CloseReason.NORMAL);
         } catch (Exception | Error failure) {
-            outbox.close(new Closing(1011, "internal"));
+            outbox.close(new CloseReason(1011, "internal"));
             accepted.completeExceptionally(failure);
         }
     }
@@ -141,7 +141,7 @@ final class SocketCall implements Reply.Takeover {
         } catch (InterruptedException over) {
             // The client is gone.
         }
-        outbox.close(Closing.of(failure));
+        outbox.close(CloseReason.of(failure));
     }
 
     private void accept() {
@@ -153,10 +153,10 @@ final class SocketCall implements Reply.Takeover {
         fail(refused.fault());
     }
 
-    private void send(Source<byte[]> given) throws InterruptedException {
-        values = given;
-        try (given) {
-            for (var json = given.next(); json != null && !isOver; json = given.next()) {
+    private void send(Source<byte[]> source) throws InterruptedException {
+        values = source;
+        try (source) {
+            for (var json = source.next(); json != null && !isOver; json = source.next()) {
                 outbox.put(json);
             }
         }
@@ -169,7 +169,7 @@ final class SocketCall implements Reply.Takeover {
         public byte[] json() {
             byte @Nullable [] first = inbox.next();
             inbox.close();
-            return first == null ? NOTHING : first;
+            return first == null ? EMPTY : first;
         }
     }
 
@@ -179,12 +179,12 @@ final class SocketCall implements Reply.Takeover {
     public Reply.Pieces begin(Incoming connection) {
         receivedNanos = ticker.nanos();
         Thread.ofVirtual().name("doudou-websocket-reader").start(() -> read(connection));
-        return new Sent(connection);
+        return new OutgoingFrames(connection);
     }
 
     @Override
     public byte[] refused(Fault reason) {
-        return NOTHING;
+        return EMPTY;
     }
 
     /** Pings detect a client that is gone. */
@@ -200,14 +200,14 @@ final class SocketCall implements Reply.Takeover {
     }
 
     /** The bytes of the response. */
-    private final class Sent implements Reply.Pieces {
+    private final class OutgoingFrames implements Reply.Pieces {
 
         private final Incoming connection;
         private final Frames frames =
                 Frames.writing(false, compression == null ? null : compression.extension());
         private boolean isAccepted;
 
-        Sent(Incoming connection) {
+        OutgoingFrames(Incoming connection) {
             this.connection = connection;
         }
 
@@ -230,8 +230,8 @@ final class SocketCall implements Reply.Takeover {
         private byte[] ping() {
             var silentNanos = ticker.nanos() - receivedNanos;
             if (isPinged && silentNanos > 2 * limits.ping().toNanos() && !inbox.isFull()) {
-                outbox.closeNow(new Closing(1011, "no response to a ping"));
-                return NOTHING;
+                outbox.closeNow(new CloseReason(1011, "no response to a ping"));
+                return EMPTY;
             }
             isPinged = true;
             return bytes(List.of(new PingWebSocketFrame()));
@@ -241,11 +241,11 @@ final class SocketCall implements Reply.Takeover {
         @Override
         public Reply.End end(@Nullable Fault reason) {
             if (reason == null) {
-                return new Reply.End(NOTHING, HeaderList.of());
+                return new Reply.End(EMPTY, HeaderList.of());
             }
             var last = new ByteArrayOutputStream();
             try (var once = Frames.writing(false, null)) {
-                once.write(Closing.of(reason).frame(), last);
+                once.write(CloseReason.of(reason).frame(), last);
             }
             return new Reply.End(last.toByteArray(), HeaderList.of());
         }
@@ -269,14 +269,14 @@ final class SocketCall implements Reply.Takeover {
             inbox.end();
             awaitMethod();
         } catch (CodecException broken) {
-            var reason = closing(broken);
+            var reason = closeReason(broken);
             stop(reason, new Fault(400, "websocket.malformed", reason.reason()));
         } catch (Fault lost) {
-            stop(Closing.of(lost), lost);
+            stop(CloseReason.of(lost), lost);
         } catch (IOException | InterruptedException lost) {
-            stop(Closing.DONE, gone());
+            stop(CloseReason.NORMAL, gone());
         } catch (RuntimeException failure) {
-            stop(Closing.DONE, new Unknown("the connection was lost", failure));
+            stop(CloseReason.NORMAL, new Unknown("the connection was lost", failure));
         } finally {
             end();
         }
@@ -309,10 +309,10 @@ final class SocketCall implements Reply.Takeover {
             case PongWebSocketFrame pong -> {}
             case CloseWebSocketFrame close -> {
                 var code = close.statusCode();
-                outbox.closeNow(new Closing(code < 0 ? Closing.NO_CODE : code, ""));
+                outbox.closeNow(new CloseReason(code < 0 ? CloseReason.NO_CODE : code, ""));
                 return false;
             }
-            default -> outbox.closeNow(new Closing(1003, "messages must be texts"));
+            default -> outbox.closeNow(new CloseReason(1003, "messages must be texts"));
         }
         return true;
     }
@@ -320,7 +320,7 @@ final class SocketCall implements Reply.Takeover {
     /** An empty message means that the client has finished sending, but still receives. */
     private void receive(byte[] message) throws InterruptedException {
         if (!procedure.takesStream() && !procedure.takesArgument()) {
-            outbox.closeNow(new Closing(1003, "this method takes no messages"));
+            outbox.closeNow(new CloseReason(1003, "this method takes no messages"));
         } else if (message.length == 0) {
             inbox.end();
         } else {
@@ -328,25 +328,25 @@ final class SocketCall implements Reply.Takeover {
         }
     }
 
-    private static Closing closing(CodecException broken) {
+    private static CloseReason closeReason(CodecException broken) {
         return switch (broken) {
             case CorruptedWebSocketFrameException known ->
-                    new Closing(known.closeStatus().code(), String.valueOf(known.getMessage()));
-            case TooLongFrameException tooLong -> new Closing(1009, "the message is too large");
-            case DecompressionException bomb -> new Closing(1009, "the message is too large");
-            default -> new Closing(1002, "a frame is malformed");
+                    new CloseReason(known.closeStatus().code(), String.valueOf(known.getMessage()));
+            case TooLongFrameException tooLong -> new CloseReason(1009, "the message is too large");
+            case DecompressionException bomb -> new CloseReason(1009, "the message is too large");
+            default -> new CloseReason(1002, "a frame is malformed");
         };
     }
 
     /** Lets the method read the queued messages after the client has closed. */
     private void awaitMethod() throws InterruptedException {
-        var running = caller;
-        if (procedure.takesStream() && running != null && inbox.awaitReader(READING)) {
-            running.join(ENDING);
+        var running = callThread;
+        if (procedure.takesStream() && running != null && inbox.awaitReader(DRAIN_TIMEOUT)) {
+            running.join(END_TIMEOUT);
         }
     }
 
-    private void stop(Closing reason, ServiceException failure) {
+    private void stop(CloseReason reason, ServiceException failure) {
         // Sets the close reason first, because the method will fail, too.
         outbox.closeNow(reason);
         inbox.fail(failure);
@@ -360,7 +360,7 @@ final class SocketCall implements Reply.Takeover {
     /** Ends the method, if it has not ended by itself. */
     private void end() {
         isOver = true;
-        var running = caller;
+        var running = callThread;
         if (running != null && running.isAlive()) {
             running.interrupt();
             Thread.ofVirtual().name("doudou-websocket-end").start(() -> closeLater(running));
@@ -370,13 +370,13 @@ final class SocketCall implements Reply.Takeover {
     /** Closes a source that ignores the interrupt, even while the method reads it. */
     private void closeLater(Thread running) {
         try {
-            running.join(ENDING);
+            running.join(END_TIMEOUT);
         } catch (InterruptedException stopped) {
             // Closes it without waiting.
         }
-        var given = values;
-        if (given != null) {
-            given.close();
+        var source = values;
+        if (source != null) {
+            source.close();
         }
     }
 }

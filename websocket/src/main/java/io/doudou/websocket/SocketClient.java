@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 final class SocketClient implements Protocol.Client {
 
-    private static final byte[] NOTHING = {'{', '}'};
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final Remote node;
     private final Duration ping;
@@ -47,7 +47,7 @@ final class SocketClient implements Protocol.Client {
         var link = call.connect();
         var socket = new NodeSocket(link, call, node.messageBytesMax());
         try {
-            var refusal = new Opening(call, link, random).send();
+            var refusal = new ClientHandshake(call, link, random).send();
             if (refusal.isPresent()) {
                 socket.close();
                 return refusal.get();
@@ -62,13 +62,13 @@ final class SocketClient implements Protocol.Client {
         }
         return call.isReceiving()
                 ? new Outcome.Streaming(HeaderList.of(), socket)
-                : onlyOne(socket);
+                : singleResponse(socket);
     }
 
-    private static Outcome onlyOne(NodeSocket socket) {
+    private static Outcome singleResponse(NodeSocket socket) {
         try (socket) {
             var json = Optional.ofNullable(socket.next());
-            return new Outcome.Done(HeaderList.of(), Value.json(json.orElse(NOTHING)));
+            return new Outcome.Done(HeaderList.of(), Value.json(json.orElse(EMPTY_OBJECT)));
         } catch (Fault refusal) {
             return new Outcome.Failed(HeaderList.of(), refusal);
         }

@@ -32,7 +32,9 @@ final class SocketServer implements Protocol.Server {
 
     @Override
     public Protocol.@Nullable Admission admit(Head head) {
-        return Handshake.isMeant(head) && procedure(head) != null ? Protocol.Admission.WHOLE : null;
+        return Handshake.isUpgradeRequest(head) && procedure(head) != null
+                ? Protocol.Admission.WHOLE
+                : null;
     }
 
     @Override
@@ -51,8 +53,8 @@ final class SocketServer implements Protocol.Server {
     @Override
     public Reply answer(Incoming request) throws Exception {
         var headers = request.head().headers();
-        if (!Handshake.isOfThisVersion(headers)) {
-            return Handshake.otherVersion(request.head());
+        if (!Handshake.isSupportedVersion(headers)) {
+            return Handshake.unsupportedVersion(request.head());
         }
         Handshake.check(headers);
         var admitted = application.fromPage(headers);

@@ -27,7 +27,7 @@ public final class WebSocketPlugin implements ProtocolPlugin {
 
     @Override
     public Protocol open(Settings settings) {
-        return new Browsers(settings.get(WebSocketOptions.PING), Ticker.system());
+        return new WebSocketProtocol(settings.get(WebSocketOptions.PING), Ticker.system());
     }
 
     @Override
@@ -35,7 +35,7 @@ public final class WebSocketPlugin implements ProtocolPlugin {
         return true;
     }
 
-    private record Browsers(Duration ping, Ticker ticker) implements Protocol {
+    private record WebSocketProtocol(Duration ping, Ticker ticker) implements Protocol {
 
         @Override
         public Server serve(Served application) {

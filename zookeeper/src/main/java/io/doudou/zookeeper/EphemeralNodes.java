@@ -25,7 +25,7 @@ final class EphemeralNodes implements RenewedNodes.Store {
                     ZKClientConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 
     /** An upper bound for the protocol overhead of a request or response. */
-    private static final int OTHER_BYTES = 100;
+    private static final int OVERHEAD_BYTES = 100;
 
     private final Session session;
 
@@ -37,7 +37,7 @@ final class EphemeralNodes implements RenewedNodes.Store {
     public void write(Service single) {
         var path = Paths.ofNode(single);
         var value = MicroJson.write(MicroForm.of(single, single.nodes().getFirst(), "zookeeper"));
-        requireFit(path, value);
+        requireSize(path, value);
         if (isOurs(path)) {
             session.send(client -> client.setData().forPath(path, value));
         } else {
@@ -52,8 +52,8 @@ final class EphemeralNodes implements RenewedNodes.Store {
      * href="https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#Unsafe+Options">its
      * limit</a>.
      */
-    private static void requireFit(String path, byte[] value) {
-        var bytes = path.getBytes(UTF_8).length + value.length + OTHER_BYTES;
+    private static void requireSize(String path, byte[] value) {
+        var bytes = path.getBytes(UTF_8).length + value.length + OVERHEAD_BYTES;
         if (bytes > REQUEST_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "%s has %d bytes, and ZooKeeper takes %d; the property jute.maxbuffer of servers and clients raises that"

@@ -36,7 +36,7 @@ final class Session implements AutoCloseable {
     private static final int RETRY_MILLIS = 100;
 
     /** A server that cannot write to disk exits, and clients see only a lost connection. */
-    private static final String ITS_LOG =
+    private static final String LOG_HINT =
             "if it has ended, its log says why, for example that a disk is full";
 
     private final String addresses;
@@ -63,7 +63,7 @@ final class Session implements AutoCloseable {
         var user = settings.get(ZooKeeperOptions.USER);
         if (!user.isEmpty()) {
             var login = user + ":" + settings.get(ZooKeeperOptions.PASSWORD);
-            builder.authorization("digest", login.getBytes(UTF_8)).aclProvider(new OwnNodes());
+            builder.authorization("digest", login.getBytes(UTF_8)).aclProvider(new OwnerAcl());
         }
         this.client = builder.build();
         client.start();
@@ -92,7 +92,7 @@ final class Session implements AutoCloseable {
     }
 
     /** The ACL of a logged-in program: only its user may change its znodes; all may read them. */
-    private static final class OwnNodes implements ACLProvider {
+    private static final class OwnerAcl implements ACLProvider {
 
         /** Not {@code List.of}, which throws when ZooKeeper asks whether it contains null. */
         @Override
@@ -139,11 +139,11 @@ final class Session implements AutoCloseable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while waiting for ZooKeeper", stopped);
-        } catch (Exception away) {
+        } catch (Exception failure) {
             throw new Unreachable(
                     "ZooKeeper at %s does not respond: %s%s; %s"
-                            .formatted(addresses, reason(away), hint, ITS_LOG),
-                    away);
+                            .formatted(addresses, reason(failure), hint, LOG_HINT),
+                    failure);
         }
     }
 
@@ -171,8 +171,8 @@ final class Session implements AutoCloseable {
         }
     }
 
-    private static String reason(Exception away) {
-        return Objects.requireNonNullElse(away.getMessage(), away.toString());
+    private static String reason(Exception failure) {
+        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     /** A client that tracks its watches, so that they can be removed together. */
@@ -197,7 +197,7 @@ final class Session implements AutoCloseable {
     }
 
     /** The local address from which ZooKeeper is reached; empty when both are on one machine. */
-    Optional<String> seesUsAt() {
+    Optional<String> localAddress() {
         var first = addresses.split(",", 2)[0].strip();
         var host = first.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
         return OwnAddress.seenBy(host, PORT).stream().map(OwnAddress::text).findFirst();

@@ -48,7 +48,7 @@ public final class ZooKeeperRegistry extends LeasedRegistry {
 
     @Override
     public Optional<String> host() {
-        return session.seesUsAt();
+        return session.localAddress();
     }
 
     @Override

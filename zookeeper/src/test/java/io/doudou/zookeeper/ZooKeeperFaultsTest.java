@@ -38,7 +38,7 @@ import java.util.Random;
 class ZooKeeperFaultsTest {
 
     /** A registration as go-micro writes it. */
-    private static final String OF_GO =
+    private static final String GO_REGISTRATION =
             """
             {"name":"users","version":"latest","metadata":null,"endpoints":[],"nodes":[
             {"id":"users-go","address":"10.0.0.7:4000","metadata":{"protocol":"mucp"}}]}\
@@ -58,8 +58,7 @@ class ZooKeeperFaultsTest {
     }
 
     @Test
-    void aServerThatReturnsWithoutItsDataKnowsTheNodesAgainAndNoClientMissesThem()
-            throws Exception {
+    void nodesAreReRegisteredAfterDataLossAndWatchesKeepThem() throws Exception {
         try (var registry = open(settings().with(ZooKeeperOptions.TIMEOUT, Duration.ofSeconds(1)));
                 var watch = registry.watch("users")) {
             registry.register(service("a"));
@@ -132,7 +131,7 @@ class ZooKeeperFaultsTest {
     }
 
     private static byte[] at(int port) {
-        return OF_GO.replace("4000", "" + port).getBytes(UTF_8);
+        return GO_REGISTRATION.replace("4000", "" + port).getBytes(UTF_8);
     }
 
     @Test
@@ -201,7 +200,7 @@ class ZooKeeperFaultsTest {
     static int count(Registry registry) {
         try {
             return count(registry.lookup("users"));
-        } catch (ServiceException away) {
+        } catch (ServiceException unreachable) {
             return -1;
         }
     }

@@ -44,8 +44,8 @@ class ZooKeeperTlsTest {
                 registry.register(Service.of("users", List.of(node)));
                 assertThat(registry.list()).containsExactly("users");
             }
-            var impatient = encrypted.with(ZooKeeperOptions.TIMEOUT, Duration.ofSeconds(1));
-            try (var registry = open(impatient)) {
+            var shortTimeout = encrypted.with(ZooKeeperOptions.TIMEOUT, Duration.ofSeconds(1));
+            try (var registry = open(shortTimeout)) {
                 assertThatThrownBy(registry::list)
                         .isInstanceOf(Unreachable.class)
                         .hasMessageContaining("GDD_ZOOKEEPER_TRUST");

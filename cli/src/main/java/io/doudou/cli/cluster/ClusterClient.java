@@ -51,8 +51,8 @@ public final class ClusterClient {
      *
      * @throws Failure with a reason for each seed
      */
-    public ClusterView look() {
-        return look(seeds);
+    public ClusterView fetchView() {
+        return fetchView(seeds);
     }
 
     /**
@@ -60,14 +60,14 @@ public final class ClusterClient {
      *
      * @throws Failure with a reason for each of them
      */
-    public ClusterView look(List<Seed> others) {
+    public ClusterView fetchView(List<Seed> others) {
         var reasons = new ArrayList<String>();
         for (var seed : others) {
-            var answer = probe(envelope).table(seed.host(), seed.port());
-            if (answer instanceof ProbeAnswer.Told<PushPull>(var table, var took)) {
+            var result = probe(envelope).table(seed.host(), seed.port());
+            if (result instanceof ProbeAnswer.Told<PushPull>(var table, var took)) {
                 return checked(ClusterView.of(seed, ticker.now(), table));
             }
-            reasons.add(Explanation.of(answer, seed, envelope, labelIsWrong(answer, seed)));
+            reasons.add(Explanation.of(result, seed, envelope, labelIsWrong(result, seed)));
         }
         if (reasons.size() == 1) {
             throw new Failure(reasons.getFirst());
@@ -93,8 +93,8 @@ public final class ClusterClient {
      * Whether the label is wrong: the member closes a connection with this label, but responds
      * without one.
      */
-    private boolean labelIsWrong(ProbeAnswer<PushPull> answer, Seed seed) {
-        return answer instanceof ProbeAnswer.HungUp<PushPull>
+    private boolean labelIsWrong(ProbeAnswer<PushPull> result, Seed seed) {
+        return result instanceof ProbeAnswer.HungUp<PushPull>
                 && !envelope.label().isEmpty()
                 && !(probe(envelope.withLabel("")).table(seed.host(), seed.port())
                         instanceof ProbeAnswer.HungUp<PushPull>);
@@ -107,18 +107,18 @@ public final class ClusterClient {
         }
         throw new Failure(
                 "the members of this cluster write their hosts in the dialect %s, not %s: leave out --dialect"
-                        .formatted(word(view.dialect()), word(wanted)));
+                        .formatted(dialectName(view.dialect()), dialectName(wanted)));
     }
 
     /** The name of a dialect in settings. */
-    public static String word(Dialect dialect) {
+    public static String dialectName(Dialect dialect) {
         return switch (dialect) {
             case MEMBERLIST -> "memberlist";
             case GO_DOUDOU -> "go-doudou";
         };
     }
 
-    private ClusterProbe probe(Envelope with) {
-        return new ClusterProbe(with, timeout, new SecureRandom(), ticker);
+    private ClusterProbe probe(Envelope probeEnvelope) {
+        return new ClusterProbe(probeEnvelope, timeout, new SecureRandom(), ticker);
     }
 }

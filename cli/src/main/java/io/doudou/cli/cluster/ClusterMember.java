@@ -6,10 +6,10 @@ import io.doudou.registry.Sighting;
  * One entry of a member list.
  *
  * @param state its status and services, as the registry page shows them
- * @param home the address of its gossip port
+ * @param address the address of its gossip port
  * @param incarnation a counter that the member raises to refute a suspicion or to announce a change
  */
-public record ClusterMember(Sighting state, Seed home, long incarnation) {
+public record ClusterMember(Sighting state, Seed address, long incarnation) {
 
     public String name() {
         return state.node();

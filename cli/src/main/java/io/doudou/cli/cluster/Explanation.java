@@ -12,9 +12,9 @@ final class Explanation {
     /**
      * @param labelIsWrong whether the same query without a label gets a response
      */
-    static String of(ProbeAnswer<?> answer, Seed seed, Envelope envelope, boolean labelIsWrong) {
-        return switch (answer) {
-            case ProbeAnswer.Told<?> told -> seed + " answers";
+    static String of(ProbeAnswer<?> result, Seed seed, Envelope envelope, boolean labelIsWrong) {
+        return switch (result) {
+            case ProbeAnswer.Told<?> success -> seed + " answers";
             case ProbeAnswer.HostUnknown<?>() ->
                     "no name server knows %s".formatted(Printable.of(seed.host()));
             case ProbeAnswer.NobodyThere<?>() ->
@@ -26,13 +26,13 @@ final class Explanation {
             case ProbeAnswer.NothingCame<?>(var waited) ->
                     "%s did not respond within %d ms. Is there a firewall between, or is its process stopped?"
                             .formatted(seed, waited.toMillis());
-            case ProbeAnswer.HungUp<?>() -> hungUp(seed, envelope, labelIsWrong);
+            case ProbeAnswer.HungUp<?>() -> connectionClosed(seed, envelope, labelIsWrong);
             case ProbeAnswer.Unreadable<?>(var why) -> unreadable(seed, why);
-            case ProbeAnswer.TurnedAway<?>(var text) -> turnedAway(seed, text, envelope);
+            case ProbeAnswer.TurnedAway<?>(var text) -> rejected(seed, text, envelope);
         };
     }
 
-    private static String hungUp(Seed seed, Envelope envelope, boolean labelIsWrong) {
+    private static String connectionClosed(Seed seed, Envelope envelope, boolean labelIsWrong) {
         if (labelIsWrong) {
             return "the cluster of %s has no label: leave out --label".formatted(seed);
         }
@@ -69,7 +69,7 @@ final class Explanation {
     }
 
     /** Members of all releases send one of two sentences when only one side encrypts. */
-    private static String turnedAway(Seed seed, String text, Envelope envelope) {
+    private static String rejected(Seed seed, String text, Envelope envelope) {
         if (text.contains("encryption is not configured")) {
             return unreadable(seed, Refusal.NOT_ENCRYPTED);
         }

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 /** The differences between two member lists, one line of text for each changed member. */
 public final class MemberChanges {
 
-    private static final int WORD_WIDTH = "suspect".length();
+    private static final int LABEL_WIDTH = "suspect".length();
 
     private MemberChanges() {}
 
     /** A line for every member, for the first list. */
     public static List<String> all(ClusterView view) {
         return view.members().stream()
-                .map(member -> line(MemberTable.word(member.state().status()), member))
+                .map(member -> line(MemberTable.statusName(member.state().status()), member))
                 .toList();
     }
 
@@ -27,9 +27,9 @@ public final class MemberChanges {
         for (var member : now.members()) {
             var known = before.member(member.name());
             if (known.isEmpty() || !status(known.get()).equals(status(member))) {
-                lines.add(line(MemberTable.word(member.state().status()), member));
+                lines.add(line(MemberTable.statusName(member.state().status()), member));
             } else if (!known.get().state().equals(member.state())
-                    || !known.get().home().equals(member.home())) {
+                    || !known.get().address().equals(member.address())) {
                 lines.add(line("changed", member));
             }
         }
@@ -43,14 +43,14 @@ public final class MemberChanges {
         return member.state().status();
     }
 
-    private static String line(String word, ClusterMember member) {
+    private static String line(String label, ClusterMember member) {
         var sighting = member.state();
         return Stream.of(
-                        word + " ".repeat(WORD_WIDTH - word.length()),
+                        label + " ".repeat(LABEL_WIDTH - label.length()),
                         sighting.node(),
                         sighting.service(),
                         sighting.address(),
-                        "(gossip " + member.home() + ")")
+                        "(gossip " + member.address() + ")")
                 .filter(part -> !part.isEmpty())
                 .map(Printable::of)
                 .collect(Collectors.joining("  "));

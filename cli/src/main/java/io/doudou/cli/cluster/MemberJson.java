@@ -26,7 +26,7 @@ public final class MemberJson {
         out.beginObject();
         text(out, "at", view.at().toString());
         text(out, "seenBy", view.seenBy().toString());
-        text(out, "dialect", ClusterClient.word(view.dialect()));
+        text(out, "dialect", ClusterClient.dialectName(view.dialect()));
         out.name("nodes");
         out.list(view.members(), (to, member) -> write(to, member, view));
         out.endObject();
@@ -38,7 +38,7 @@ public final class MemberJson {
         text(out, "service", sighting.service());
         text(out, "node", sighting.node());
         text(out, "address", sighting.address());
-        text(out, "status", MemberTable.word(sighting.status()));
+        text(out, "status", MemberTable.statusName(sighting.status()));
         Uptime.of(sighting, view.at())
                 .ifPresent(
                         uptime -> {
@@ -55,7 +55,7 @@ public final class MemberJson {
                         Sighting.NOTE)) {
             text(out, name, sighting.details().getOrDefault(name, ""));
         }
-        text(out, "gossip", member.home().toString());
+        text(out, "gossip", member.address().toString());
         out.name("incarnation");
         out.value(member.incarnation());
         out.endObject();

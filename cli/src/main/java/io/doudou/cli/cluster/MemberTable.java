@@ -53,14 +53,14 @@ public final class MemberTable {
         var counts =
                 Arrays.stream(Sighting.Status.values())
                         .filter(status -> view.count(status) > 0)
-                        .map(status -> view.count(status) + " " + word(status))
+                        .map(status -> view.count(status) + " " + statusName(status))
                         .collect(Collectors.joining(", "));
         var total = view.members().size();
         return total == 1 ? "1 node: " + counts : total + " nodes: " + counts;
     }
 
     /** The name of a status on the registry page. */
-    public static String word(Sighting.Status status) {
+    public static String statusName(Sighting.Status status) {
         return status == Sighting.Status.ALIVE ? "up" : status.name().toLowerCase(Locale.ROOT);
     }
 
@@ -73,7 +73,7 @@ public final class MemberTable {
                                 sighting.service(),
                                 sighting.node(),
                                 sighting.address(),
-                                word(sighting.status()),
+                                statusName(sighting.status()),
                                 Uptime.of(sighting, now).map(Uptime::text).orElse("")));
         for (var name :
                 List.of(
@@ -84,7 +84,7 @@ public final class MemberTable {
                         Sighting.NOTE)) {
             row.add(sighting.details().getOrDefault(name, ""));
         }
-        row.add(member.home().toString());
+        row.add(member.address().toString());
         return row.stream().map(Printable::of).toList();
     }
 

@@ -48,7 +48,7 @@ public record Seed(String host, int port) {
         if (text.indexOf(':') != text.lastIndexOf(':') && text.matches("[0-9a-fA-F:.]+")) {
             return new Seed(text, PORT);
         }
-        throw Failure.misused(
+        throw Failure.usageError(
                 "'" + Printable.of(text) + "' is not HOST:PORT, such as localhost:" + PORT);
     }
 

@@ -26,7 +26,7 @@ public final class ApiChanges {
 
     private final Map<String, Type> before;
     private final Map<String, Type> now;
-    private final List<String> sentences = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     private ApiChanges(Map<String, Type> before, Map<String, Type> now) {
         this.before = before;
@@ -42,7 +42,7 @@ public final class ApiChanges {
             throws IOException {
         var changes = new ApiChanges(types(before), types(now));
         changes.before.forEach(changes::compare);
-        return changes.sentences;
+        return changes.messages;
     }
 
     private void compare(String name, Type old) {
@@ -50,7 +50,7 @@ public final class ApiChanges {
         if (type == null) {
             int dot = name.lastIndexOf('.');
             if (dot < 0 || now.containsKey(name.substring(0, dot))) {
-                sentences.add(name + " is gone");
+                messages.add(name + " is gone");
             }
             return;
         }
@@ -58,21 +58,21 @@ public final class ApiChanges {
             var member = name + "." + was.name();
             var is = type.members().get(was.name());
             if (is == null) {
-                sentences.add(member + " is gone");
+                messages.add(member + " is gone");
             } else {
                 compare(member, was, is);
                 if (old.isRecord() && was.isNullable() && !is.isNullable()) {
-                    sentences.add(member + " must be given now");
+                    messages.add(member + " must be given now");
                 }
             }
         }
         if (old.isRecord()) {
             type.members().keySet().stream()
                     .filter(member -> !old.members().containsKey(member))
-                    .forEach(member -> sentences.add("new " + name + "(...) needs " + member));
+                    .forEach(member -> messages.add("new " + name + "(...) needs " + member));
             if (isReordered(old.members().keySet(), type.members().keySet())) {
                 var order = String.join(", ", type.members().keySet());
-                sentences.add("new " + name + "(...) has another order now: " + order);
+                messages.add("new " + name + "(...) has another order now: " + order);
             }
         }
     }
@@ -87,16 +87,16 @@ public final class ApiChanges {
 
     private void compare(String name, Member was, Member is) {
         if (!was.type().equals(is.type())) {
-            sentences.add(name + " is " + is.type() + " now, and was " + was.type());
+            messages.add(name + " is " + is.type() + " now, and was " + was.type());
         }
         if (!typesOf(was).equals(typesOf(is)) || isReordered(namesOf(was), namesOf(is))) {
-            sentences.add(name + " takes " + shown(is) + " now, and took " + shown(was));
+            messages.add(name + " takes " + signature(is) + " now, and took " + signature(was));
             return;
         }
         for (int i = 0; i < was.parameters().size(); i++) {
             var parameter = is.parameters().get(i);
             if (was.parameters().get(i).isNullable() && !parameter.isNullable()) {
-                sentences.add(name + ": " + parameter.name() + " must be given now");
+                messages.add(name + ": " + parameter.name() + " must be given now");
             }
         }
     }
@@ -109,7 +109,7 @@ public final class ApiChanges {
         return member.parameters().stream().map(Member::name).toList();
     }
 
-    private static String shown(Member method) {
+    private static String signature(Member method) {
         return method.parameters().stream()
                 .map(each -> each.type() + " " + each.name())
                 .collect(Collectors.joining(", ", "(", ")"));

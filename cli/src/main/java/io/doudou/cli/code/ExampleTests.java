@@ -129,7 +129,7 @@ public final class ExampleTests {
                                         ? roles.stream()
                                         : Stream.empty())
                 .findFirst()
-                .map(role -> logins.ofCaller(((AnnotationValue) role).getValue().toString()));
+                .map(role -> logins.clientLogin(((AnnotationValue) role).getValue().toString()));
     }
 
     private String fields() {
@@ -184,7 +184,7 @@ public final class ExampleTests {
         var methods = ElementFilter.methodsIn(service.getEnclosedElements());
         var writer = new TestMethodText(types, names, methods, logins.keyNames());
         var tests = new StringBuilder();
-        var refusal = Optional.<String>empty();
+        var unauthorizedTest = Optional.<String>empty();
         var untested = new ArrayList<String>();
         for (var method : methods) {
             var arguments = writer.arguments(method);
@@ -192,12 +192,17 @@ public final class ExampleTests {
                 untested.add(method.getSimpleName().toString());
                 continue;
             }
-            tests.append(writer.responding(method, arguments.get(), client(method)));
-            if (needsLogin(method) && refusal.isEmpty()) {
-                refusal = Optional.of(writer.refusing(method, arguments.get(), client(false)));
+            tests.append(writer.exampleTest(method, arguments.get(), client(method)));
+            if (needsLogin(method) && unauthorizedTest.isEmpty()) {
+                unauthorizedTest =
+                        Optional.of(
+                                writer.unauthorizedTest(method, arguments.get(), client(false)));
             }
         }
-        var all = tests.isEmpty() ? writer.starting(client(false)) : tests + refusal.orElse("");
+        var all =
+                tests.isEmpty()
+                        ? writer.startupTest(client(false))
+                        : tests + unauthorizedTest.orElse("");
         return all + comment(untested);
     }
 

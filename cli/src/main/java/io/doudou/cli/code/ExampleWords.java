@@ -97,7 +97,7 @@ final class ExampleWords {
         return name.contains(part.substring(0, 1).toUpperCase(Locale.ROOT) + part.substring(1));
     }
 
-    static boolean truth(String name) {
+    static boolean booleanValue(String name) {
         var plain = plain(name);
         return FALSE.stream().noneMatch(plain::startsWith);
     }

@@ -42,7 +42,7 @@ final class Examples {
 
     private final Types types;
     private final TypeNames names;
-    private final List<Known> known;
+    private final List<ScopeValue> known;
     private int records;
     private boolean hasGaps;
 
@@ -52,7 +52,7 @@ final class Examples {
      * @param name the name of the values that it can be used for; empty for any
      * @param isSent whether it is a value to store, which is used even if it is nullable
      */
-    record Known(String name, TypeMirror type, Expression expression, boolean isSent) {
+    record ScopeValue(String name, TypeMirror type, Expression expression, boolean isSent) {
 
         /** An expression for the value, with a fallback for null. */
         String orElse(String other) {
@@ -61,25 +61,25 @@ final class Examples {
         }
 
         /** A real value of a type, as opposed to an invented example. */
-        static Known result(TypeMirror type, Expression expression) {
-            return new Known("", type, expression, false);
+        static ScopeValue result(TypeMirror type, Expression expression) {
+            return new ScopeValue("", type, expression, false);
         }
     }
 
-    Examples(Types types, TypeNames names, List<Known> known) {
+    Examples(Types types, TypeNames names, List<ScopeValue> known) {
         this.types = types;
         this.names = names;
         this.known = known;
     }
 
-    private Boxes boxes() {
-        return new Boxes(types);
+    private BoxedTypes boxes() {
+        return new BoxedTypes(types);
     }
 
     /** An example for the return type of a method. */
     Expression of(TypeMirror type, String name) {
         var limits = Limits.of(type.getAnnotationMirrors());
-        return value(new Wanted(type, name, limits, false, Optional.empty(), List.of()));
+        return value(new ValueRequest(type, name, limits, false, Optional.empty(), List.of()));
     }
 
     /** An example for a parameter. */
@@ -88,7 +88,7 @@ final class Examples {
         var name = parameter.getSimpleName().toString();
         var limits = Limits.of(annotations);
         return value(
-                new Wanted(
+                new ValueRequest(
                         parameter.asType(), name, limits, false, example(annotations), List.of()));
     }
 
@@ -112,30 +112,31 @@ final class Examples {
      *
      * @param mayBeNull whether null is allowed
      * @param declaredExample the value of {@code @Example}
-     * @param inside the enclosing records, outermost first
+     * @param enclosing the enclosing records, outermost first
      */
-    private record Wanted(
+    private record ValueRequest(
             TypeMirror type,
             String name,
             Limits limits,
             boolean mayBeNull,
             Optional<String> declaredExample,
-            List<Element> inside) {
+            List<Element> enclosing) {
 
         /** A copy that requests exactly this number, if the constraints allow it. */
-        Wanted exactly(BigDecimal number) {
+        ValueRequest exactly(BigDecimal number) {
             var only = limits.nearest(number).compareTo(number) == 0 ? limits.only(number) : limits;
-            return new Wanted(type, name, only, mayBeNull, Optional.empty(), inside);
+            return new ValueRequest(type, name, only, mayBeNull, Optional.empty(), enclosing);
         }
 
         /** A request for another type under the same name, without limits. */
-        Wanted as(TypeMirror other) {
-            return new Wanted(other, name, Limits.NONE, false, Optional.empty(), inside);
+        ValueRequest as(TypeMirror other) {
+            return new ValueRequest(other, name, Limits.NONE, false, Optional.empty(), enclosing);
         }
 
-        Wanted element(TypeMirror elementType) {
+        ValueRequest element(TypeMirror elementType) {
             var limits = Limits.of(elementType.getAnnotationMirrors());
-            return new Wanted(elementType, singular(name), limits, false, Optional.empty(), inside);
+            return new ValueRequest(
+                    elementType, singular(name), limits, false, Optional.empty(), enclosing);
         }
     }
 
@@ -146,19 +147,21 @@ final class Examples {
                 : name;
     }
 
-    private Expression value(Wanted wanted) {
-        return given(wanted).or(() -> declaredExample(wanted)).orElseGet(() -> made(wanted));
+    private Expression value(ValueRequest request) {
+        return fromScope(request)
+                .or(() -> declaredExample(request))
+                .orElseGet(() -> create(request));
     }
 
     /** The value of {@code @Example}, for strings, numbers and booleans. */
-    private Optional<Expression> declaredExample(Wanted wanted) {
-        if (wanted.declaredExample().isEmpty()) {
+    private Optional<Expression> declaredExample(ValueRequest request) {
+        if (request.declaredExample().isEmpty()) {
             return Optional.empty();
         }
-        var text = wanted.declaredExample().get();
-        var type = wanted.type().toString().replaceAll(".*[. ]", "");
+        var text = request.declaredExample().get();
+        var type = request.type().toString().replaceAll(".*[. ]", "");
         if (type.equals("String")) {
-            var limits = wanted.limits();
+            var limits = request.limits();
             boolean fits =
                     limits.fitted(text).equals(text)
                             && limits.pattern().stream()
@@ -169,60 +172,61 @@ final class Examples {
             return Optional.of(Expression.text(text));
         }
         return text.matches("-?\\d+(\\.\\d+)?")
-                ? Optional.of(made(wanted.exactly(new BigDecimal(text))))
+                ? Optional.of(create(request.exactly(new BigDecimal(text))))
                 : Optional.empty();
     }
 
-    private Optional<Expression> given(Wanted wanted) {
+    private Optional<Expression> fromScope(ValueRequest request) {
         return known.stream()
-                .filter(it -> it.name().isEmpty() || it.name().equals(wanted.name()))
+                .filter(it -> it.name().isEmpty() || it.name().equals(request.name()))
                 .filter(
                         it ->
                                 it.isSent()
-                                        ? boxes().areSame(it.type(), wanted.type())
-                                        : types.isSameType(it.type(), wanted.type()))
+                                        ? boxes().areSame(it.type(), request.type())
+                                        : types.isSameType(it.type(), request.type()))
                 // Values to store are not copied into nested records.
-                .filter(it -> it.isSent() ? wanted.inside().size() < 2 : !isNullable(it))
+                .filter(it -> it.isSent() ? request.enclosing().size() < 2 : !isNullable(it))
                 .map(
                         it ->
-                                isNullable(it) && !wanted.mayBeNull()
-                                        ? orElse(it, wanted)
+                                isNullable(it) && !request.mayBeNull()
+                                        ? orElse(it, request)
                                         : it.expression())
                 .findFirst();
     }
 
-    private static boolean isNullable(Known known) {
+    private static boolean isNullable(ScopeValue known) {
         return TypeNames.nullable(known.type().getAnnotationMirrors()).isPresent();
     }
 
-    private Expression orElse(Known sent, Wanted wanted) {
-        var example = declaredExample(wanted).orElseGet(() -> made(wanted));
+    private Expression orElse(ScopeValue sent, ValueRequest request) {
+        var example = declaredExample(request).orElseGet(() -> create(request));
         var method = names.of("java.util.Objects") + ".requireNonNullElse";
         return Expression.call(method, List.of(sent.expression(), example));
     }
 
-    private Expression made(Wanted wanted) {
-        var type = wanted.type();
+    private Expression create(ValueRequest request) {
+        var type = request.type();
         return switch (type.getKind()) {
-            case BOOLEAN -> Expression.text(String.valueOf(ExampleWords.truth(wanted.name())));
+            case BOOLEAN ->
+                    Expression.text(String.valueOf(ExampleWords.booleanValue(request.name())));
             case CHAR -> Expression.text("'a'");
-            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE -> primitive(wanted, type.getKind());
-            case ARRAY -> array(wanted, (ArrayType) type);
-            case DECLARED -> declared(wanted, (DeclaredType) type);
-            case WILDCARD -> wildcard(wanted, (WildcardType) type);
+            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE -> primitive(request, type.getKind());
+            case ARRAY -> array(request, (ArrayType) type);
+            case DECLARED -> declared(request, (DeclaredType) type);
+            case WILDCARD -> wildcard(request, (WildcardType) type);
             default -> Expression.text("null");
         };
     }
 
-    private Expression wildcard(Wanted wanted, WildcardType type) {
+    private Expression wildcard(ValueRequest request, WildcardType type) {
         return Optional.ofNullable(type.getExtendsBound())
                 .or(() -> Optional.ofNullable(type.getSuperBound()))
-                .map(bound -> value(wanted.element(bound)))
+                .map(bound -> value(request.element(bound)))
                 .orElse(Expression.text("null"));
     }
 
-    private static Expression primitive(Wanted wanted, TypeKind kind) {
-        var number = wanted.limits().nearest(ExampleWords.number(wanted.name()));
+    private static Expression primitive(ValueRequest request, TypeKind kind) {
+        var number = request.limits().nearest(ExampleWords.number(request.name()));
         return Expression.text(
                 switch (kind) {
                     case LONG -> whole(number) + "L";
@@ -243,77 +247,81 @@ final class Examples {
         return text.contains(".") ? text : text + ".0";
     }
 
-    private Expression array(Wanted wanted, ArrayType type) {
+    private Expression array(ValueRequest request, ArrayType type) {
         if (type.getComponentType().getKind() == TypeKind.BYTE) {
             return Expression.text("new byte[] {1, 2, 3}");
         }
-        var element = value(wanted.element(type.getComponentType())).flat();
+        var element = value(request.element(type.getComponentType())).flat();
         return Expression.text("new " + names.of(type) + " {" + element + "}");
     }
 
-    private Expression declared(Wanted wanted, DeclaredType type) {
+    private Expression declared(ValueRequest request, DeclaredType type) {
         var element = (TypeElement) type.asElement();
         return switch (element.getQualifiedName().toString()) {
-            case "java.lang.String", "java.lang.CharSequence" -> text(wanted);
-            case "java.lang.Boolean" -> made(wanted.as(types.getPrimitiveType(TypeKind.BOOLEAN)));
-            case "java.lang.Character" -> made(wanted.as(types.getPrimitiveType(TypeKind.CHAR)));
-            case "java.lang.Byte" -> primitive(wanted, TypeKind.BYTE);
-            case "java.lang.Short" -> primitive(wanted, TypeKind.SHORT);
-            case "java.lang.Integer" -> primitive(wanted, TypeKind.INT);
-            case "java.lang.Long" -> primitive(wanted, TypeKind.LONG);
-            case "java.lang.Float" -> primitive(wanted, TypeKind.FLOAT);
-            case "java.lang.Double" -> primitive(wanted, TypeKind.DOUBLE);
-            case "java.math.BigDecimal" -> created(element, quoted(number(wanted).toPlainString()));
-            case "java.math.BigInteger" -> created(element, quoted(whole(number(wanted))));
-            case "java.util.Optional" -> optional(wanted, element, type);
-            case "java.util.OptionalInt" -> made(element, ".of", primitive(wanted, TypeKind.INT));
-            case "java.util.OptionalLong" -> made(element, ".of", primitive(wanted, TypeKind.LONG));
+            case "java.lang.String", "java.lang.CharSequence" -> text(request);
+            case "java.lang.Boolean" ->
+                    create(request.as(types.getPrimitiveType(TypeKind.BOOLEAN)));
+            case "java.lang.Character" -> create(request.as(types.getPrimitiveType(TypeKind.CHAR)));
+            case "java.lang.Byte" -> primitive(request, TypeKind.BYTE);
+            case "java.lang.Short" -> primitive(request, TypeKind.SHORT);
+            case "java.lang.Integer" -> primitive(request, TypeKind.INT);
+            case "java.lang.Long" -> primitive(request, TypeKind.LONG);
+            case "java.lang.Float" -> primitive(request, TypeKind.FLOAT);
+            case "java.lang.Double" -> primitive(request, TypeKind.DOUBLE);
+            case "java.math.BigDecimal" ->
+                    constructorCall(element, quoted(number(request).toPlainString()));
+            case "java.math.BigInteger" -> constructorCall(element, quoted(whole(number(request))));
+            case "java.util.Optional" -> optional(request, element, type);
+            case "java.util.OptionalInt" ->
+                    create(element, ".of", primitive(request, TypeKind.INT));
+            case "java.util.OptionalLong" ->
+                    create(element, ".of", primitive(request, TypeKind.LONG));
             case "java.util.OptionalDouble" ->
-                    made(element, ".of", primitive(wanted, TypeKind.DOUBLE));
+                    create(element, ".of", primitive(request, TypeKind.DOUBLE));
             case "java.util.List", "java.util.Collection", "java.lang.Iterable" ->
-                    collection(wanted, "java.util.List", type);
-            case "java.util.Set" -> collection(wanted, "java.util.Set", type);
-            case "java.util.Map" -> map(wanted, type);
+                    collection(request, "java.util.List", type);
+            case "java.util.Set" -> collection(request, "java.util.Set", type);
+            case "java.util.Map" -> map(request, type);
             case "io.doudou.service.Download", "io.doudou.service.Upload" -> file(element);
             case "java.io.InputStream" ->
                     Expression.call("new " + names.of("java.io.ByteArrayInputStream"), bytes());
             case "io.doudou.stream.Source" ->
-                    made(element, ".of", collection(wanted, "java.util.List", type));
-            default -> ofOwnType(wanted, element, type);
+                    create(element, ".of", collection(request, "java.util.List", type));
+            default -> ofOwnType(request, element, type);
         };
     }
 
-    private Expression ofOwnType(Wanted wanted, TypeElement element, DeclaredType type) {
-        var time = ExampleTimes.of(element.getQualifiedName().toString(), wanted.limits());
+    private Expression ofOwnType(ValueRequest request, TypeElement element, DeclaredType type) {
+        var time = ExampleTimes.of(element.getQualifiedName().toString(), request.limits());
         if (time.isPresent()) {
             return Expression.text(names.of(element) + time.get());
         }
-        if (wanted.inside().contains(element)) {
+        if (request.enclosing().contains(element)) {
             return Expression.text("null"); // Ends the recursion of a record that contains itself.
         }
-        if (wanted.mayBeNull() && isFull(wanted) && element.getKind() != ElementKind.ENUM) {
+        if (request.mayBeNull() && isFull(request) && element.getKind() != ElementKind.ENUM) {
             return Expression.text("null");
         }
         return switch (element.getKind()) {
             case ENUM -> constant(element);
-            case RECORD -> record(wanted, element, type);
-            case INTERFACE -> permitted(wanted, element);
+            case RECORD -> record(request, element, type);
+            case INTERFACE -> permitted(request, element);
             default -> Expression.text("null");
         };
     }
 
-    private boolean isFull(Wanted wanted) {
-        return records >= RECORDS_MAX && wanted.inside().size() >= FULL_DEPTH;
+    private boolean isFull(ValueRequest request) {
+        return records >= RECORDS_MAX && request.enclosing().size() >= FULL_DEPTH;
     }
 
-    private static BigDecimal number(Wanted wanted) {
-        return wanted.limits().nearest(ExampleWords.number(wanted.name()));
+    private static BigDecimal number(ValueRequest request) {
+        return request.limits().nearest(ExampleWords.number(request.name()));
     }
 
-    private static Expression text(Wanted wanted) {
-        var limits = wanted.limits();
-        var usual = limits.email() ? "ada@example.com" : ExampleWords.text(wanted.name());
-        var fitted = limits.fitted(usual);
+    private static Expression text(ValueRequest request) {
+        var limits = request.limits();
+        var sample = limits.email() ? "ada@example.com" : ExampleWords.text(request.name());
+        var fitted = limits.fitted(sample);
         var text =
                 limits.pattern()
                         .filter(pattern -> !PatternSample.matches(pattern, fitted))
@@ -326,45 +334,45 @@ final class Examples {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    private Expression created(TypeElement type, String argument) {
+    private Expression constructorCall(TypeElement type, String argument) {
         return Expression.call("new " + names.of(type), argument);
     }
 
-    private Expression made(TypeElement type, String factory, Expression argument) {
+    private Expression create(TypeElement type, String factory, Expression argument) {
         return Expression.call(names.of(type) + factory, List.of(argument));
     }
 
-    private Expression optional(Wanted wanted, TypeElement element, DeclaredType type) {
-        var content = value(wanted.element(type.getTypeArguments().getFirst()));
+    private Expression optional(ValueRequest request, TypeElement element, DeclaredType type) {
+        var content = value(request.element(type.getTypeArguments().getFirst()));
         return content.flat().equals("null")
                 ? Expression.call(names.of(element) + ".empty", List.of())
-                : made(element, ".of", content);
+                : create(element, ".of", content);
     }
 
-    private Expression collection(Wanted wanted, String name, DeclaredType type) {
-        if (type.getTypeArguments().isEmpty() || mayStayEmpty(wanted)) {
+    private Expression collection(ValueRequest request, String name, DeclaredType type) {
+        if (type.getTypeArguments().isEmpty() || mayStayEmpty(request)) {
             return Expression.call(names.of(name) + ".of", List.of());
         }
-        var element = value(wanted.element(type.getTypeArguments().getFirst()));
+        var element = value(request.element(type.getTypeArguments().getFirst()));
         var elements =
                 element.flat().equals("null")
                         ? List.<Expression>of()
                         : Collections.nCopies(
-                                name.endsWith("Set") ? 1 : Math.max(1, wanted.limits().shortest()),
+                                name.endsWith("Set") ? 1 : Math.max(1, request.limits().minSize()),
                                 element);
         return Expression.call(names.of(name) + ".of", elements);
     }
 
-    private boolean mayStayEmpty(Wanted wanted) {
-        return isFull(wanted) && wanted.limits().shortest() == 0;
+    private boolean mayStayEmpty(ValueRequest request) {
+        return isFull(request) && request.limits().minSize() == 0;
     }
 
-    private Expression map(Wanted wanted, DeclaredType type) {
+    private Expression map(ValueRequest request, DeclaredType type) {
         var name = names.of("java.util.Map") + ".of";
-        if (type.getTypeArguments().size() < 2 || mayStayEmpty(wanted)) {
+        if (type.getTypeArguments().size() < 2 || mayStayEmpty(request)) {
             return Expression.call(name, List.of());
         }
-        var value = value(wanted.element(type.getTypeArguments().get(1)));
+        var value = value(request.element(type.getTypeArguments().get(1)));
         return value.flat().equals("null")
                 ? Expression.call(name, List.of())
                 : Expression.call(name, List.of(Expression.text("\"example\""), value));
@@ -388,13 +396,13 @@ final class Examples {
                 .orElse(Expression.text("null"));
     }
 
-    private Expression record(Wanted wanted, TypeElement element, DeclaredType type) {
-        var inside = new ArrayList<>(wanted.inside());
-        inside.add(element);
+    private Expression record(ValueRequest request, TypeElement element, DeclaredType type) {
+        var enclosing = new ArrayList<>(request.enclosing());
+        enclosing.add(element);
         records++;
         var arguments =
                 element.getRecordComponents().stream()
-                        .map(component -> component(component, type, inside))
+                        .map(component -> component(component, type, enclosing))
                         .toList();
         var diamond = element.getTypeParameters().isEmpty() ? "" : "<>";
         return Expression.call("new " + names.of(element) + diamond, arguments);
@@ -406,24 +414,24 @@ final class Examples {
     }
 
     private Expression component(
-            RecordComponentElement component, DeclaredType type, List<Element> inside) {
+            RecordComponentElement component, DeclaredType type, List<Element> enclosing) {
         // Only the accessor, not the component, can be resolved with type arguments.
         var accessor = (ExecutableType) types.asMemberOf(type, component.getAccessor());
         var annotations = annotations(component);
-        var wanted =
-                new Wanted(
+        var request =
+                new ValueRequest(
                         accessor.getReturnType(),
                         component.getSimpleName().toString(),
                         Limits.of(annotations),
                         TypeNames.nullable(annotations).isPresent(),
                         example(annotations),
-                        inside);
-        var value = value(wanted);
+                        enclosing);
+        var value = value(request);
         // Object stands for any non-null JSON; a string is accepted most often.
-        boolean isAnything = boxes().name(wanted.type()).equals("java.lang.Object");
-        boolean isMissing = !wanted.mayBeNull() && value.isNull();
+        boolean isAnything = boxes().name(request.type()).equals("java.lang.Object");
+        boolean isMissing = !request.mayBeNull() && value.isNull();
         hasGaps |= isMissing && !isAnything;
-        return isMissing && isAnything ? text(wanted) : value;
+        return isMissing && isAnything ? text(request) : value;
     }
 
     private static Optional<String> example(List<AnnotationMirror> annotations) {
@@ -435,28 +443,28 @@ final class Examples {
     }
 
     /** The first record of a sealed interface; other interfaces have no example. */
-    private Expression permitted(Wanted wanted, TypeElement element) {
+    private Expression permitted(ValueRequest request, TypeElement element) {
         return element.getPermittedSubclasses().stream()
                 .findFirst()
-                .map(it -> value(wanted.as(it)))
+                .map(it -> value(request.as(it)))
                 .orElse(Expression.text("null"));
     }
 
     /** The values that a method can use: its parameters, and the components of its records. */
-    static List<Known> known(List<Parameter> parameters, Types types) {
+    static List<ScopeValue> known(List<Parameter> parameters, Types types) {
         return known(parameters, types, false);
     }
 
     /** As {@link #known}, for a method that stores the values. */
-    static List<Known> sent(List<Parameter> parameters, Types types) {
+    static List<ScopeValue> sent(List<Parameter> parameters, Types types) {
         return known(parameters, types, true);
     }
 
-    private static List<Known> known(List<Parameter> parameters, Types types, boolean isSent) {
-        var known = new ArrayList<Known>();
+    private static List<ScopeValue> known(List<Parameter> parameters, Types types, boolean isSent) {
+        var known = new ArrayList<ScopeValue>();
         for (var parameter : parameters) {
             var text = Expression.text(parameter.name());
-            known.add(new Known(parameter.name(), parameter.type(), text, isSent));
+            known.add(new ScopeValue(parameter.name(), parameter.type(), text, isSent));
         }
         for (var parameter : parameters) {
             if (types.asElement(parameter.type()) instanceof TypeElement type
@@ -464,7 +472,7 @@ final class Examples {
                 for (var component : ElementFilter.recordComponentsIn(type.getEnclosedElements())) {
                     var name = component.getSimpleName().toString();
                     var accessor = Expression.text(parameter.name() + "." + name + "()");
-                    known.add(new Known(name, component.asType(), accessor, isSent));
+                    known.add(new ScopeValue(name, component.asType(), accessor, isSent));
                 }
             }
         }

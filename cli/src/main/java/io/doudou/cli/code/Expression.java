@@ -46,14 +46,14 @@ record Expression(String head, boolean call, List<Expression> arguments) {
      *     text
      * @param step one level of indentation
      */
-    String laidOut(String indent, int used, String step) {
+    String format(String indent, int used, String step) {
         var flat = flat();
         if (!call || arguments.isEmpty() || used + flat.length() <= COLUMNS) {
             return flat;
         }
         var deeper = indent + step + step;
         return arguments.stream()
-                .map(it -> deeper + it.laidOut(deeper, deeper.length() + 1, step))
+                .map(it -> deeper + it.format(deeper, deeper.length() + 1, step))
                 .collect(Collectors.joining(",\n", head + "(\n", ")"));
     }
 }

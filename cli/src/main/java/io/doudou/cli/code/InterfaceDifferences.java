@@ -66,33 +66,35 @@ record InterfaceDifferences(List<ExecutableElement> missing, List<Outdated> outd
             if (overridesAnything(method)) {
                 return differentResult(method);
             }
-            var namesake =
+            var sameName =
                     contractMethods().stream()
                             .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                             .findFirst();
-            if (namesake.isPresent()) {
-                var now = " does not fit the interface, which now says " + shown(namesake.get());
-                return Optional.of(shown(method) + now + "; move what it does there and remove it");
+            if (sameName.isPresent()) {
+                var now =
+                        " does not fit the interface, which now says " + signature(sameName.get());
+                return Optional.of(
+                        signature(method) + now + "; move what it does there and remove it");
             }
             if (!claimsToOverride(method)) {
                 return Optional.empty();
             }
             return Optional.of(
                     "%s is no longer in %s; remove it, or its @Override"
-                            .formatted(shown(method), contract.getSimpleName()));
+                            .formatted(signature(method), contract.getSimpleName()));
         }
 
         private Optional<String> differentResult(ExecutableElement method) {
-            var own = shown(method) + " returns " + simple(method.getReturnType());
+            var own = signature(method) + " returns " + simple(method.getReturnType());
             return contractMethods().stream()
                     .filter(it -> elements.overrides(method, it, type))
-                    .map(this::resultHere)
+                    .map(this::resolvedReturnType)
                     .filter(result -> !fits(method, result))
                     .map(result -> own + ", but the interface now says " + simple(result))
                     .findFirst();
         }
 
-        private TypeMirror resultHere(ExecutableElement method) {
+        private TypeMirror resolvedReturnType(ExecutableElement method) {
             var here = types.asMemberOf((DeclaredType) type.asType(), method);
             return ((ExecutableType) here).getReturnType();
         }
@@ -126,7 +128,7 @@ record InterfaceDifferences(List<ExecutableElement> missing, List<Outdated> outd
         }
 
         /** The method as in {@code getUser(long)}. */
-        private String shown(ExecutableElement method) {
+        private String signature(ExecutableElement method) {
             return method.getParameters().stream()
                     .map(it -> simple(it.asType()))
                     .collect(Collectors.joining(", ", method.getSimpleName() + "(", ")"));

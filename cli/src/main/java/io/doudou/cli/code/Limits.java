@@ -10,21 +10,21 @@ import javax.lang.model.element.AnnotationMirror;
 /**
  * The validation constraints on a value, as far as they matter for examples.
  *
- * @param least smallest number
- * @param most largest number
+ * @param min smallest number
+ * @param max largest number
  * @param step what numbers are multiples of
- * @param shortest fewest characters or elements
- * @param longest most characters or elements
+ * @param minSize fewest characters or elements
+ * @param maxSize most characters or elements
  * @param pattern a regular expression that the whole text matches
  * @param email whether the text is an e-mail address
  * @param future whether a time must be in the future
  */
 record Limits(
-        Optional<BigDecimal> least,
-        Optional<BigDecimal> most,
+        Optional<BigDecimal> min,
+        Optional<BigDecimal> max,
         Optional<BigDecimal> step,
-        int shortest,
-        int longest,
+        int minSize,
+        int maxSize,
         Optional<String> pattern,
         boolean email,
         boolean future) {
@@ -63,41 +63,37 @@ record Limits(
             case "Negative" -> upTo(BigDecimal.ONE.negate());
             case "PositiveOrZero" -> from(BigDecimal.ZERO);
             case "NegativeOrZero" -> upTo(BigDecimal.ZERO);
-            case "NotEmpty", "NotBlank" -> sized(Math.max(1, shortest), longest);
+            case "NotEmpty", "NotBlank" -> sized(Math.max(1, minSize), maxSize);
             case "Size" ->
                     sized(
-                            Math.max(shortest, values.integer("min", 0)),
-                            Math.min(longest, values.integer("max", Integer.MAX_VALUE)));
+                            Math.max(minSize, values.integer("min", 0)),
+                            Math.min(maxSize, values.integer("max", Integer.MAX_VALUE)));
             case "Pattern" -> matching(values.text("regexp"));
-            case "Email" -> new Limits(least, most, step, shortest, longest, pattern, true, future);
+            case "Email" -> new Limits(min, max, step, minSize, maxSize, pattern, true, future);
             case "Future", "FutureOrPresent" ->
-                    new Limits(least, most, step, shortest, longest, pattern, email, true);
+                    new Limits(min, max, step, minSize, maxSize, pattern, email, true);
             default -> this;
         };
     }
 
     private Limits from(BigDecimal bound) {
-        return new Limits(
-                Optional.of(bound), most, step, shortest, longest, pattern, email, future);
+        return new Limits(Optional.of(bound), max, step, minSize, maxSize, pattern, email, future);
     }
 
     private Limits upTo(BigDecimal bound) {
-        return new Limits(
-                least, Optional.of(bound), step, shortest, longest, pattern, email, future);
+        return new Limits(min, Optional.of(bound), step, minSize, maxSize, pattern, email, future);
     }
 
     private Limits steppedBy(BigDecimal number) {
-        return new Limits(
-                least, most, Optional.of(number), shortest, longest, pattern, email, future);
+        return new Limits(min, max, Optional.of(number), minSize, maxSize, pattern, email, future);
     }
 
-    private Limits sized(int fewest, int greatest) {
-        return new Limits(least, most, step, fewest, greatest, pattern, email, future);
+    private Limits sized(int newMinSize, int newMaxSize) {
+        return new Limits(min, max, step, newMinSize, newMaxSize, pattern, email, future);
     }
 
     private Limits matching(String expression) {
-        return new Limits(
-                least, most, step, shortest, longest, Optional.of(expression), email, future);
+        return new Limits(min, max, step, minSize, maxSize, Optional.of(expression), email, future);
     }
 
     /** A copy that allows only this number. */
@@ -107,20 +103,20 @@ record Limits(
 
     /** The number itself where it is allowed, else the nearest allowed one. */
     BigDecimal nearest(BigDecimal number) {
-        var raised = least.filter(it -> it.compareTo(number) > 0).orElse(number);
-        var bounded = most.filter(it -> it.compareTo(raised) < 0).orElse(raised);
+        var raised = min.filter(it -> it.compareTo(number) > 0).orElse(number);
+        var bounded = max.filter(it -> it.compareTo(raised) < 0).orElse(raised);
         return step.map(it -> multiple(bounded, it)).orElse(bounded);
     }
 
     boolean allows(BigDecimal number) {
-        return least.stream().allMatch(it -> it.compareTo(number) <= 0)
-                && most.stream().allMatch(it -> it.compareTo(number) >= 0)
+        return min.stream().allMatch(it -> it.compareTo(number) <= 0)
+                && max.stream().allMatch(it -> it.compareTo(number) >= 0)
                 && step.stream().allMatch(it -> number.remainder(it).signum() == 0);
     }
 
     boolean allows(String text) {
-        return text.length() >= shortest
-                && text.length() <= longest
+        return text.length() >= minSize
+                && text.length() <= maxSize
                 && pattern.stream().allMatch(it -> PatternSample.matches(it, text))
                 && (!email || text.matches("[a-z]+@[a-z]+(\\.[a-z]+)+"));
     }
@@ -128,16 +124,16 @@ record Limits(
     /** The next multiple, or the one before where that would be too large. */
     private BigDecimal multiple(BigDecimal number, BigDecimal of) {
         var next = number.divide(of, 0, RoundingMode.CEILING).multiply(of);
-        return most.filter(it -> it.compareTo(next) < 0).isPresent() ? next.subtract(of) : next;
+        return max.filter(it -> it.compareTo(next) < 0).isPresent() ? next.subtract(of) : next;
     }
 
     /** Lengthened or cut to an allowed number of characters. */
     String fitted(String text) {
         var fitted = text;
-        while (fitted.length() < shortest) {
+        while (fitted.length() < minSize) {
             fitted += text.isEmpty() ? "a" : text;
         }
-        var cut = Math.min(fitted.length(), Math.max(shortest, Math.min(longest, text.length())));
+        var cut = Math.min(fitted.length(), Math.max(minSize, Math.min(maxSize, text.length())));
         return fitted.substring(0, cut);
     }
 

@@ -1,7 +1,7 @@
 package io.doudou.cli.code;
 
-import io.doudou.cli.code.Examples.Known;
 import io.doudou.cli.code.Examples.Parameter;
+import io.doudou.cli.code.Examples.ScopeValue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +55,10 @@ final class MethodText {
         var parameters = parameters(method, type);
         var result = names.of(type.getReturnType());
         var start = indent + "public " + result + " " + method.getSimpleName() + "(";
-        var head = start + String.join(", ", declarations(method, parameters)) + ") {";
-        if (head.length() > COLUMNS) {
+        var signature = start + String.join(", ", declarations(method, parameters)) + ") {";
+        if (signature.length() > COLUMNS) {
             var deeper = indent + step + step;
-            head =
+            signature =
                     declarations(method, parameters).stream()
                             .map(it -> deeper + it)
                             .collect(Collectors.joining(",\n", start + "\n", ") {"));
@@ -66,7 +66,7 @@ final class MethodText {
         var inner = indent + step;
         var statement = statement(method, type, parameters, inner, step);
         var body = statement.isEmpty() ? "}\n" : "\n" + statement + indent + "}\n";
-        return indent + "@Override\n" + head + body;
+        return indent + "@Override\n" + signature + body;
     }
 
     private static List<Parameter> parameters(ExecutableElement method, ExecutableType type) {
@@ -117,8 +117,8 @@ final class MethodText {
         if (body == Body.STUB) {
             var detail = "\"" + method.getSimpleName() + " is not implemented yet\"";
             var fault = "new " + names.of("io.doudou.fault.Fault");
-            var made = Expression.call(fault, "501", "\"not.implemented\"", detail);
-            return statement("throw ", made, indent, step);
+            var exception = Expression.call(fault, "501", "\"not.implemented\"", detail);
+            return statement("throw ", exception, indent, step);
         }
         var known = new ArrayList<>(stores.lists());
         known.addAll(Examples.known(parameters, types));
@@ -129,7 +129,7 @@ final class MethodText {
     }
 
     /** The result of a method, and the values that are available to build it. */
-    private record Result(TypeMirror type, String name, List<Known> known) {}
+    private record Result(TypeMirror type, String name, List<ScopeValue> known) {}
 
     /** The early return for a request without the body that the store needs. */
     private String guard(StoreText.Use use, Result result, String indent, String step) {
@@ -144,24 +144,25 @@ final class MethodText {
     }
 
     /** Calls a store, and returns its value if that is, or belongs to, the result. */
-    private String statements(Optional<Known> call, Result result, String indent, String step) {
-        var alone =
+    private String statements(
+            Optional<ScopeValue> call, Result result, String indent, String step) {
+        var callStatement =
                 call.filter(StoreText::hasEffect)
                         .map(it -> statement("", it.expression(), indent, step))
                         .orElse("");
         if (result.type().getKind() == TypeKind.VOID) {
-            return alone;
+            return callStatement;
         }
         var known = Stream.concat(call.stream(), result.known().stream()).toList();
         var value = new Examples(types, names, known).of(result.type(), result.name());
         boolean isUsed =
                 call.filter(it -> value.flat().contains(it.expression().flat())).isPresent();
-        return (isUsed ? "" : alone) + statement("return ", value, indent, step);
+        return (isUsed ? "" : callStatement) + statement("return ", value, indent, step);
     }
 
-    private static String statement(String verb, Expression value, String indent, String step) {
-        var used = indent.length() + verb.length() + 1;
-        return indent + verb + value.laidOut(indent, used, step) + ";\n";
+    private static String statement(String keyword, Expression value, String indent, String step) {
+        var used = indent.length() + keyword.length() + 1;
+        return indent + keyword + value.format(indent, used, step) + ";\n";
     }
 
     /** The part of a method name that names the result: {@code phone} for {@code getPhone}. */

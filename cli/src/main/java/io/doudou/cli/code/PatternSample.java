@@ -22,7 +22,7 @@ final class PatternSample {
         try {
             var sample = new PatternSample(expression).alternatives();
             return matches(expression, sample) ? Optional.of(sample) : Optional.empty();
-        } catch (StringIndexOutOfBoundsException | NumberFormatException beyond) {
+        } catch (StringIndexOutOfBoundsException | NumberFormatException unsupported) {
             return Optional.empty();
         }
     }
@@ -56,14 +56,14 @@ final class PatternSample {
     }
 
     private String atom() {
-        var sign = expression.charAt(at++);
-        return switch (sign) {
+        var symbol = expression.charAt(at++);
+        return switch (symbol) {
             case '^', '$' -> "";
             case '.' -> "a";
             case '[' -> oneOf();
             case '(' -> group();
             case '\\' -> escaped(expression.charAt(at++));
-            default -> String.valueOf(sign);
+            default -> String.valueOf(symbol);
         };
     }
 
@@ -76,13 +76,13 @@ final class PatternSample {
         return text;
     }
 
-    private static String escaped(char sign) {
-        return switch (sign) {
+    private static String escaped(char symbol) {
+        return switch (symbol) {
             case 'd' -> "1";
             case 'w' -> "a";
             case 's' -> " ";
             case 'b' -> "";
-            default -> String.valueOf(sign);
+            default -> String.valueOf(symbol);
         };
     }
 
@@ -111,7 +111,7 @@ final class PatternSample {
         return switch (peek()) {
             case '?', '*' -> skipped(0);
             case '+' -> skipped(1);
-            case '{' -> fewest();
+            case '{' -> minRepetitions();
             default -> 1;
         };
     }
@@ -124,7 +124,7 @@ final class PatternSample {
         return count;
     }
 
-    private int fewest() {
+    private int minRepetitions() {
         var end = expression.indexOf('}', at);
         var bounds = expression.substring(at + 1, end).split(",");
         at = end + 1;

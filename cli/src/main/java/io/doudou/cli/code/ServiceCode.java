@@ -41,7 +41,7 @@ public final class ServiceCode {
      * Compiler errors of an outdated implementation, which do not stop the command: a method is
      * missing, is no longer in the interface, or has another return type.
      */
-    private static final Set<String> BEHIND =
+    private static final Set<String> OUTDATED_ERRORS =
             Set.of(
                     "compiler.err.does.not.override.abstract",
                     "compiler.err.method.does.not.override.superclass",
@@ -94,7 +94,7 @@ public final class ServiceCode {
 
     /** Qualified names of the topic interfaces, with the files that declare them. */
     public static Map<String, Path> topics(Analysis analysis) {
-        return files(DeclaredClass.all(analysis), ServiceCode::isOfTopics);
+        return files(DeclaredClass.all(analysis), ServiceCode::isTopicInterface);
     }
 
     private static Map<String, Path> files(List<DeclaredClass> all, Predicate<TypeElement> wanted) {
@@ -105,9 +105,9 @@ public final class ServiceCode {
         return files;
     }
 
-    private static boolean isOfTopics(TypeElement type) {
+    private static boolean isTopicInterface(TypeElement type) {
         return type.getKind() == ElementKind.INTERFACE
-                && type.getEnclosedElements().stream().anyMatch(it -> isMarked(it, TOPIC));
+                && type.getEnclosedElements().stream().anyMatch(it -> hasAnnotation(it, TOPIC));
     }
 
     private Plan plan(Compilation compilation) {
@@ -116,17 +116,17 @@ public final class ServiceCode {
         if (!problems.isEmpty()) {
             return new Plan(problems, services, Set.of(), List.of(), List.of());
         }
-        return filled(services, implementations());
+        return planAdditions(services, implementations());
     }
 
     /** {@code @Remote} services have only a client, and need no implementation. */
     private static boolean isService(TypeElement type) {
         return type.getKind() == ElementKind.INTERFACE
-                && isMarked(type, SERVICE)
-                && !isMarked(type, REMOTE);
+                && hasAnnotation(type, SERVICE)
+                && !hasAnnotation(type, REMOTE);
     }
 
-    private static boolean isMarked(Element element, String annotation) {
+    private static boolean hasAnnotation(Element element, String annotation) {
         return element.getAnnotationMirrors().stream()
                 .map(it -> (TypeElement) it.getAnnotationType().asElement())
                 .anyMatch(it -> it.getQualifiedName().contentEquals(annotation));
@@ -146,7 +146,7 @@ public final class ServiceCode {
         var folders = new TreeSet<Path>();
         services.values().forEach(file -> folders.add(sourceFolder(file)));
         return compilation.errors().stream()
-                .filter(it -> !BEHIND.contains(it.code()))
+                .filter(it -> !OUTDATED_ERRORS.contains(it.code()))
                 .filter(
                         it ->
                                 services.isEmpty()
@@ -181,7 +181,7 @@ public final class ServiceCode {
         return found;
     }
 
-    private Plan filled(Map<String, Path> services, List<Implementation> implementations) {
+    private Plan planAdditions(Map<String, Path> services, List<Implementation> implementations) {
         var unimplemented = new TreeSet<>(services.keySet());
         var notices = new ArrayList<Notice>();
         var byFile = new LinkedHashMap<CompilationUnitTree, FileChange>();
@@ -234,16 +234,17 @@ public final class ServiceCode {
 
         void add(DeclaredClass implementation, InterfaceDifferences differences) {
             var names = new TypeNames(elements, unit, implementation.type());
-            var place = placeOf(implementation.tree());
+            var classText = classText(implementation.tree());
             var stores = new StoreText(types, names, resources(implementation.type(), differences));
             var writer = new MethodText(types, names, body, stores);
             var owner = (DeclaredType) implementation.type().asType();
             var methods =
                     differences.missing().stream()
-                            .map(it -> writer.of(it, owner, place.indent(), place.step()))
+                            .map(it -> writer.of(it, owner, classText.indent(), classText.step()))
                             .toList();
-            var fields = stores.fields(place.indent(), place.step());
-            var insertion = place.adding(Stream.concat(fields.stream(), methods.stream()).toList());
+            var fields = stores.fields(classText.indent(), classText.step());
+            var insertion =
+                    classText.adding(Stream.concat(fields.stream(), methods.stream()).toList());
             insertions.add(insertion);
             imports.addAll(names.newImports());
             added.add(
@@ -258,11 +259,11 @@ public final class ServiceCode {
         /** Only an empty class gets stores; others already have their own code. */
         private List<StoredResource> resources(TypeElement type, InterfaceDifferences differences) {
             return body == Body.EXAMPLE && ExampleTests.isEmpty(type)
-                    ? StoredResource.of(differences.missing(), new Boxes(types))
+                    ? StoredResource.of(differences.missing(), new BoxedTypes(types))
                     : List.of();
         }
 
-        private ClassText placeOf(ClassTree tree) {
+        private ClassText classText(ClassTree tree) {
             var positions = trees.getSourcePositions();
             var members =
                     tree.getMembers().stream()

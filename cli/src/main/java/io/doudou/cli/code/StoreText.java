@@ -1,7 +1,7 @@
 package io.doudou.cli.code;
 
-import io.doudou.cli.code.Examples.Known;
 import io.doudou.cli.code.Examples.Parameter;
+import io.doudou.cli.code.Examples.ScopeValue;
 import io.doudou.cli.code.StoredResource.Route;
 
 import java.util.ArrayList;
@@ -25,13 +25,13 @@ final class StoreText {
 
     private final Types types;
     private final TypeNames names;
-    private final Boxes boxes;
+    private final BoxedTypes boxes;
     private final List<StoredResource> resources;
 
     StoreText(Types types, TypeNames names, List<StoredResource> resources) {
         this.types = types;
         this.names = names;
-        this.boxes = new Boxes(types);
+        this.boxes = new BoxedTypes(types);
         this.resources = resources;
     }
 
@@ -42,10 +42,10 @@ final class StoreText {
      * @param body the nullable parameter that the call needs; empty if none
      * @param otherwise the call to use when that parameter is null
      */
-    record Use(Known call, String body, Known otherwise) {}
+    record Use(ScopeValue call, String body, ScopeValue otherwise) {}
 
     /** Whether a store call matters even if its value is not used: it stores, or may throw. */
-    static boolean hasEffect(Known call) {
+    static boolean hasEffect(ScopeValue call) {
         return !call.expression().head().endsWith(GET_OR_EXAMPLE);
     }
 
@@ -69,7 +69,7 @@ final class StoreText {
                         resource.field(),
                         deeper,
                         Expression.call("new " + store + "<>", List.of(first, example))
-                                .laidOut(deeper, deeper.length() + 1, step));
+                                .format(deeper, deeper.length() + 1, step));
     }
 
     /** The store operation for the resource in the method's path; empty if there is none. */
@@ -87,25 +87,25 @@ final class StoreText {
 
     /** Documents may give the same variable another type at each operation. */
     private boolean hasKey(StoredResource resource, Route route, List<Parameter> parameters) {
-        return route.form().equals(resource.path())
+        return route.template().equals(resource.path())
                 || parameters.stream()
                         .filter(each -> each.name().equals(route.variable(resource.path())))
                         .anyMatch(each -> boxes.areSame(each.type(), resource.key().asType()));
     }
 
     /** The lists of all stored values, which any method may return. */
-    List<Known> lists() {
-        var lists = new ArrayList<Known>();
+    List<ScopeValue> lists() {
+        var lists = new ArrayList<ScopeValue>();
         for (var resource : resources) {
             var all = Expression.call(resource.field() + ".all");
-            lists.add(Known.result(names.listOf(resource.type(), types), all));
+            lists.add(ScopeValue.result(names.listOf(resource.type(), types), all));
         }
         return lists;
     }
 
     private Use use(StoredResource resource, Route route, List<Parameter> parameters) {
         var field = resource.field();
-        if (route.form().equals(resource.path())) {
+        if (route.template().equals(resource.path())) {
             return saving(
                     resource,
                     parameters,
@@ -116,10 +116,10 @@ final class StoreText {
         // A POST may create its resource, and documents seldom list a 404 for it.
         boolean isPost = route.verb().equals("POST");
         var found = Expression.call(field + (isPost ? GET_OR_EXAMPLE : ".get"), id);
-        boolean isOne = route.form().equals(resource.path() + "/{}");
+        boolean isOne = route.template().equals(resource.path() + "/{}");
         if (isOne && route.verb().equals("DELETE")) {
             var removal = Expression.call(field + ".remove", id);
-            var nothing = Known.result(types.getNoType(TypeKind.VOID), removal);
+            var nothing = ScopeValue.result(types.getNoType(TypeKind.VOID), removal);
             return new Use(nothing, "", nothing);
         }
         if (isOne && route.verb().equals("PUT")) {
@@ -133,7 +133,7 @@ final class StoreText {
                 return saving(resource, parameters, change.get(), found);
             }
         }
-        var one = Known.result(resource.type(), found);
+        var one = ScopeValue.result(resource.type(), found);
         return new Use(one, "", one);
     }
 
@@ -181,9 +181,9 @@ final class StoreText {
                         .findFirst()
                         .orElse("");
         return new Use(
-                Known.result(resource.type(), call),
+                ScopeValue.result(resource.type(), call),
                 body,
-                Known.result(resource.type(), otherwise));
+                ScopeValue.result(resource.type(), otherwise));
     }
 
     /** The key that the caller may have chosen, and the value for it. */
@@ -193,7 +193,7 @@ final class StoreText {
         sent.stream()
                 .filter(each -> each.name().equals(resource.keyName()))
                 .filter(each -> boxes.areSame(each.type(), resource.key().asType()))
-                .map(Known::expression)
+                .map(ScopeValue::expression)
                 .findFirst()
                 .ifPresent(arguments::add);
         arguments.add(function(resource, sent));
@@ -201,7 +201,7 @@ final class StoreText {
     }
 
     /** A lambda that creates the value for a key. */
-    private Expression function(StoredResource resource, List<Known> sent) {
+    private Expression function(StoredResource resource, List<ScopeValue> sent) {
         var key = resource.keyName();
         boolean isTaken = sent.stream().anyMatch(each -> each.expression().flat().equals(key));
         var variable = isTaken ? "key" : key;
@@ -209,10 +209,10 @@ final class StoreText {
         return new Expression(variable + " -> " + value.head(), value.call(), value.arguments());
     }
 
-    private Expression value(StoredResource resource, String key, List<Known> sent) {
-        var known = new ArrayList<Known>();
+    private Expression value(StoredResource resource, String key, List<ScopeValue> sent) {
+        var known = new ArrayList<ScopeValue>();
         var type = boxes.plain(resource.key().asType());
-        known.add(new Known(resource.keyName(), type, Expression.text(key), true));
+        known.add(new ScopeValue(resource.keyName(), type, Expression.text(key), true));
         known.addAll(sent);
         return new Examples(types, names, known).of(resource.type(), "");
     }

@@ -45,7 +45,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
 
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
     private static final Pattern VARIABLES = Pattern.compile("\\{}");
-    private static final Pattern ONE = Pattern.compile("(.*)/\\{(\\w+)}");
+    private static final Pattern ITEM_PATH = Pattern.compile("(.*)/\\{(\\w+)}");
 
     /** The HTTP method and path from a method's annotation. */
     record Route(String verb, String path) {
@@ -74,17 +74,17 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         }
 
         /** The path with empty braces for its variables, and without a slash at its end. */
-        String form() {
-            return form(path);
+        String template() {
+            return template(path);
         }
 
-        private static String form(String path) {
+        private static String template(String path) {
             return VARIABLE.matcher(path).replaceAll("{}").replaceFirst("(?<=.)/$", "");
         }
     }
 
     /** The resources of a service, those with the longest paths first. */
-    static List<StoredResource> of(List<ExecutableElement> methods, Boxes boxes) {
+    static List<StoredResource> of(List<ExecutableElement> methods, BoxedTypes boxes) {
         var routes = methods.stream().flatMap(each -> Route.of(each).stream()).toList();
         var names =
                 methods.stream()
@@ -112,13 +112,13 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
     boolean isIn(Route route) {
         var one = path + "/{}";
         boolean isCreated =
-                route.form().equals(path) && Set.of("POST", "PUT").contains(route.verb());
-        return isCreated || route.form().equals(one) || route.form().startsWith(one + "/");
+                route.template().equals(path) && Set.of("POST", "PUT").contains(route.verb());
+        return isCreated || route.template().equals(one) || route.template().startsWith(one + "/");
     }
 
     private boolean isChangedBy(Route route) {
-        return (route.form().equals(path + "/{}") && !route.verb().equals("GET"))
-                || (route.form().equals(path) && route.verb().equals("POST"));
+        return (route.template().equals(path + "/{}") && !route.verb().equals("GET"))
+                || (route.template().equals(path) && route.verb().equals("POST"));
     }
 
     /**
@@ -126,8 +126,8 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
      * components, or one record of a sealed result.
      */
     private static Optional<StoredResource> returned(
-            ExecutableElement method, Route route, Boxes boxes, Set<String> names) {
-        var path = ONE.matcher(route.path());
+            ExecutableElement method, Route route, BoxedTypes boxes, Set<String> names) {
+        var path = ITEM_PATH.matcher(route.path());
         if (!path.matches()) {
             return Optional.empty();
         }
@@ -145,7 +145,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
     }
 
     private static Stream<StoredResource> of(
-            String path, TypeMirror type, VariableElement id, Boxes boxes, Set<String> names) {
+            String path, TypeMirror type, VariableElement id, BoxedTypes boxes, Set<String> names) {
         if (!(type instanceof DeclaredType declared)
                 || !(declared.asElement() instanceof TypeElement record)
                 || record.getKind() != ElementKind.RECORD
@@ -154,7 +154,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         }
         var field = field(record, names);
         return key(record, id, boxes).stream()
-                .map(key -> new StoredResource(Route.form(path), declared, key, field));
+                .map(key -> new StoredResource(Route.template(path), declared, key, field));
     }
 
     /**
@@ -162,7 +162,7 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
      * number} for {@code issueNumber}, and {@code id} for {@code issue} itself.
      */
     private static Optional<RecordComponentElement> key(
-            TypeElement record, VariableElement id, Boxes boxes) {
+            TypeElement record, VariableElement id, BoxedTypes boxes) {
         var variable = id.getSimpleName().toString();
         boolean isId = variable.toLowerCase(Locale.ROOT).endsWith("id");
         var type = record.getSimpleName().toString();

@@ -42,12 +42,12 @@ final class TestArguments {
             Set.of("java.util.List", "java.util.Set", "java.util.Map", "io.doudou.stream.Source");
 
     private final TypeNames names;
-    private final Boxes boxes;
+    private final BoxedTypes boxes;
     private final Examples examples;
 
     TestArguments(Types types, TypeNames names) {
         this.names = names;
-        this.boxes = new Boxes(types);
+        this.boxes = new BoxedTypes(types);
         this.examples = new Examples(types, names, List.of());
     }
 
@@ -124,7 +124,7 @@ final class TestArguments {
             case "java.util.Map" -> map(place);
             case "io.doudou.stream.Source" ->
                     collection(place, "java.util.List")
-                            .map(it -> made(boxes.name(type), List.of(it)));
+                            .map(it -> factoryCall(boxes.name(type), List.of(it)));
             default -> object(place, (TypeElement) type.asElement());
         };
     }
@@ -158,18 +158,18 @@ final class TestArguments {
 
     private Optional<Expression> collection(Place place, String type) {
         var limits = place.limits();
-        int count = Math.min(Math.max(1, limits.shortest()), limits.longest());
+        int count = Math.min(Math.max(1, limits.minSize()), limits.maxSize());
         boolean isDistinct = type.endsWith("Set") || has(place.annotations(), "Distinct");
         boolean isJoined = has(place.annotations(), "Separator");
         return Optional.of(count)
                 .filter(it -> it <= (isDistinct ? 1 : ELEMENTS_MAX))
-                .flatMap(_ -> isJoined ? word(element(place)) : value(element(place)))
-                .map(it -> made(type, Collections.nCopies(count, it)))
+                .flatMap(_ -> isJoined ? joinedElement(element(place)) : value(element(place)))
+                .map(it -> factoryCall(type, Collections.nCopies(count, it)))
                 .or(() -> empty(place, type).filter(_ -> !isJoined));
     }
 
     /** An element of a list that is sent as one text, which must not have a separator in it. */
-    private Optional<Expression> word(Place place) {
+    private Optional<Expression> joinedElement(Place place) {
         boolean mayBeExample =
                 boxes.name(place.type()).equals("java.lang.String") && isValid("example", place);
         return value(place)
@@ -179,19 +179,23 @@ final class TestArguments {
 
     private Optional<Expression> map(Place place) {
         var limits = place.limits();
-        boolean needsOne = place.depth() == 0 || limits.shortest() > 0;
+        boolean needsOne = place.depth() == 0 || limits.minSize() > 0;
         return Optional.of(element(place))
-                .filter(_ -> needsOne && limits.shortest() <= 1 && limits.longest() >= 1)
+                .filter(_ -> needsOne && limits.minSize() <= 1 && limits.maxSize() >= 1)
                 .flatMap(this::value)
-                .map(it -> made("java.util.Map", List.of(Expression.text("\"example\""), it)))
+                .map(
+                        it ->
+                                factoryCall(
+                                        "java.util.Map",
+                                        List.of(Expression.text("\"example\""), it)))
                 .or(() -> empty(place, "java.util.Map"));
     }
 
     private Optional<Expression> empty(Place place, String type) {
-        return Optional.of(made(type, List.of())).filter(_ -> place.limits().shortest() == 0);
+        return Optional.of(factoryCall(type, List.of())).filter(_ -> place.limits().minSize() == 0);
     }
 
-    private Expression made(String type, List<Expression> arguments) {
+    private Expression factoryCall(String type, List<Expression> arguments) {
         return Expression.call(names.of(type) + ".of", arguments);
     }
 

@@ -43,7 +43,7 @@ final class TestAssertions {
                     "java.time.LocalDate",
                     "java.util.UUID");
 
-    private final Boxes boxes;
+    private final BoxedTypes boxes;
     private final Examples examples;
     private final ExecutableElement method;
     private final List<StoredResource> stores;
@@ -57,7 +57,7 @@ final class TestAssertions {
             ExecutableElement method,
             List<Expression> arguments,
             List<StoredResource> stores) {
-        this.boxes = new Boxes(types);
+        this.boxes = new BoxedTypes(types);
         this.examples = new Examples(types, names, List.of());
         this.method = method;
         this.stores = stores;
@@ -158,7 +158,10 @@ final class TestAssertions {
         return stores.stream()
                 .filter(each -> each.isIn(route))
                 .findFirst()
-                .filter(each -> each.key().equals(key) && route.form().equals(each.path() + "/{}"))
+                .filter(
+                        each ->
+                                each.key().equals(key)
+                                        && route.template().equals(each.path() + "/{}"))
                 .filter(each -> boxes.areSame(each.type(), method.getReturnType()))
                 .map(each -> route.variable(each.path()));
     }

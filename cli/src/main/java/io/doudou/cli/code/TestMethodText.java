@@ -23,14 +23,14 @@ final class TestMethodText {
     private static final String INDENT = STEP + STEP;
 
     /** Headers that the client sets itself, or that change what the server does. */
-    private static final Pattern OF_HTTP =
+    private static final Pattern HTTP_HEADERS =
             Pattern.compile(
                     "(accept|content|if|proxy|sec|x-forwarded)-.*|connection|cookie|expect|host|origin"
                         + "|range|te|trailer|transfer-encoding|upgrade");
 
     private final Types types;
     private final TypeNames names;
-    private final Boxes boxes;
+    private final BoxedTypes boxes;
     private final List<StoredResource> stores;
     private final Set<String> loginNames;
 
@@ -45,13 +45,13 @@ final class TestMethodText {
             Types types, TypeNames names, List<ExecutableElement> methods, Set<String> loginNames) {
         this.types = types;
         this.names = names;
-        this.boxes = new Boxes(types);
+        this.boxes = new BoxedTypes(types);
         this.stores = StoredResource.of(methods, boxes);
         this.loginNames = loginNames;
         this.segments =
                 methods.stream()
                         .flatMap(each -> Route.of(each).stream())
-                        .flatMap(route -> Arrays.stream(route.form().split("/")))
+                        .flatMap(route -> Arrays.stream(route.template().split("/")))
                         .map(TestMethodText::letters)
                         .collect(Collectors.toSet());
     }
@@ -84,7 +84,10 @@ final class TestMethodText {
                 || parameter.getAnnotationMirrors().stream()
                         .flatMap(each -> each.getElementValues().values().stream())
                         .map(each -> String.valueOf(each.getValue()).toLowerCase(Locale.ROOT))
-                        .anyMatch(it -> loginNames.contains(it) || OF_HTTP.matcher(it).matches());
+                        .anyMatch(
+                                it ->
+                                        loginNames.contains(it)
+                                                || HTTP_HEADERS.matcher(it).matches());
     }
 
     /** The value as it appears in a path: a string, an integer or the name of an enum constant. */
@@ -111,7 +114,7 @@ final class TestMethodText {
     }
 
     /** The test that a method responds with its example. */
-    String responding(ExecutableElement method, List<Expression> arguments, String client) {
+    String exampleTest(ExecutableElement method, List<Expression> arguments, String client) {
         var call = Expression.call(client + "." + method.getSimpleName(), arguments);
         var type = method.getReturnType();
         if (new Examples(types, names, List.of()).of(type, "").isNull()) {
@@ -150,7 +153,7 @@ final class TestMethodText {
     }
 
     /** The test that a method is refused without a login. */
-    String refusing(ExecutableElement method, List<Expression> arguments, String client) {
+    String unauthorizedTest(ExecutableElement method, List<Expression> arguments, String client) {
         var call = Expression.call(client + "." + method.getSimpleName(), arguments);
         var fault = Expression.text(names.of("io.doudou.fault.Fault") + ".class");
         var thrown = Expression.call("assertThrows", List.of(fault, lambda(call)));
@@ -161,13 +164,13 @@ final class TestMethodText {
     }
 
     /** The test of a service none of whose methods has known arguments. */
-    String starting(String client) {
+    String startupTest(String client) {
         return test("theServiceStarts()", statement("", Expression.call("assertNotNull", client)));
     }
 
-    private String test(String head, String body) {
+    private String test(String signature, String body) {
         var annotation = names.ofTestLibrary("org.junit.jupiter.api.Test");
-        return "\n%s@%s\n%1$svoid %s {\n%s%1$s}\n".formatted(STEP, annotation, head, body);
+        return "\n%s@%s\n%1$svoid %s {\n%s%1$s}\n".formatted(STEP, annotation, signature, body);
     }
 
     private static Expression lambda(Expression call) {
@@ -176,6 +179,6 @@ final class TestMethodText {
 
     private static String statement(String start, Expression value) {
         int used = INDENT.length() + start.length() + 1;
-        return INDENT + start + value.laidOut(INDENT, used, STEP) + ";\n";
+        return INDENT + start + value.format(INDENT, used, STEP) + ";\n";
     }
 }

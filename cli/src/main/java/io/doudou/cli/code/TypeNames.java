@@ -101,7 +101,7 @@ final class TypeNames {
                     ? type.getSimpleName().toString()
                     : of(outer) + "." + type.getSimpleName();
         }
-        return means(type) || canImport(type)
+        return resolvesTo(type) || canImport(type)
                 ? type.getSimpleName().toString()
                 : type.getQualifiedName().toString();
     }
@@ -187,22 +187,22 @@ final class TypeNames {
     }
 
     /** Whether the simple name refers to this type already. */
-    private boolean means(TypeElement type) {
+    private boolean resolvesTo(TypeElement type) {
         var simple = type.getSimpleName().toString();
-        var whole = type.getQualifiedName().toString();
+        var qualified = type.getQualifiedName().toString();
         var member = memberInScope(simple);
         if (member.isPresent()) {
             return member.get().equals(type);
         }
         if (imported.containsKey(simple)) {
-            return whole.equals(imported.get(simple));
+            return qualified.equals(imported.get(simple));
         }
         if (exists(packageName, simple)) {
             return packageOf(type).equals(packageName);
         }
-        var homes = wildcards.stream().filter(it -> exists(it, simple)).toList();
-        return homes.equals(List.of(packageOf(type)))
-                || (homes.isEmpty() && packageOf(type).equals("java.lang"));
+        var packages = wildcards.stream().filter(it -> exists(it, simple)).toList();
+        return packages.equals(List.of(packageOf(type)))
+                || (packages.isEmpty() && packageOf(type).equals("java.lang"));
     }
 
     /** A type can be imported if its simple name has no meaning in the file yet. */
@@ -232,7 +232,7 @@ final class TypeNames {
     }
 
     private String packageOf(TypeElement type) {
-        PackageElement home = elements.getPackageOf(type);
-        return home.getQualifiedName().toString();
+        PackageElement packageElement = elements.getPackageOf(type);
+        return packageElement.getQualifiedName().toString();
     }
 }

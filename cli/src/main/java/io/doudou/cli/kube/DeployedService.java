@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class DeployedService {
 
     /** The label of the objects that {@code svc deploy} itself created. */
-    private static final String OWN = "app.kubernetes.io/managed-by";
+    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
     private final Path file;
     private final String service;
@@ -68,7 +68,7 @@ public final class DeployedService {
         if (values.isEmpty()) {
             return false;
         }
-        kubectl.tell(secret(values), "create", "-f", "-");
+        kubectl.runWithInput(secret(values), "create", "-f", "-");
         terminal.done("Secret " + service + " with " + String.join(", ", values.keySet()));
         return true;
     }
@@ -91,8 +91,8 @@ public final class DeployedService {
     private Map<String, String> secrets(Path project, Map<String, String> environment)
             throws IOException {
         var settings = new PodSettings(project, environment);
-        var demanded = Files.readString(file).contains("key: " + PodSettings.DATABASE);
-        if (demanded && !settings.secrets().containsKey(PodSettings.DATABASE)) {
+        var needsDatabase = Files.readString(file).contains("key: " + PodSettings.DATABASE);
+        if (needsDatabase && !settings.secrets().containsKey(PodSettings.DATABASE)) {
             throw new Failure(
                     "the service needs a database that pods reach, and GDD_DB_URL names "
                             + (settings.local().contains(PodSettings.DATABASE)
@@ -121,7 +121,7 @@ public final class DeployedService {
         stringData:
         %s
         """
-                .formatted(service, OWN, data);
+                .formatted(service, MANAGED_BY, data);
     }
 
     /** Uses server-side apply, because kubectl confuses TCP and UDP ports of the same number. */
@@ -167,7 +167,7 @@ public final class DeployedService {
         var program =
                 kubectl.program(
                         "diff", "--server-side", "--force-conflicts", "-f", file.toString());
-        var result = kubectl.ask(program);
+        var result = kubectl.run(program);
         switch (result.status()) {
             case 0 -> terminal.line("The cluster has everything as the file says.");
             case 1 -> result.output().lines().forEach(terminal::line);
@@ -200,7 +200,7 @@ public final class DeployedService {
     public String selector() {
         var workloads = Workload.in(existing());
         if (workloads.isEmpty()) {
-            var place = kubectl.place().text();
+            var place = kubectl.target().text();
             throw new Failure(
                     service + " is not in " + place + "; deploy it with doudou svc deploy");
         }
@@ -227,6 +227,6 @@ public final class DeployedService {
     }
 
     private String ownSecrets() {
-        return "--selector=app=" + service + "," + OWN + "=doudou";
+        return "--selector=app=" + service + "," + MANAGED_BY + "=doudou";
     }
 }

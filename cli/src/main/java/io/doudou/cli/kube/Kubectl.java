@@ -24,27 +24,27 @@ public final class Kubectl {
                     "was refused - did you specify|Unable to connect to the server|dial tcp"
                             + "|context deadline exceeded|Client.Timeout exceeded");
 
-    private static final Pattern UNKNOWN_LOGIN =
+    private static final Pattern UNAUTHORIZED =
             Pattern.compile("must be logged in to the server|Unauthorized");
 
     private static final Pattern NO_NAMESPACE = Pattern.compile("namespaces \"[^\"]*\" not found");
 
     /** The timeout for {@code get}, which kubectl tries five times. Other commands have none. */
-    private static final List<String> SOON = List.of("--request-timeout=10s");
+    private static final List<String> GET_TIMEOUT = List.of("--request-timeout=10s");
 
     private static final int ERRORS_MAX = 10;
 
     private final Shell shell;
     private final Path folder;
     private final List<String> flags;
-    private final Place place;
+    private final KubeTarget target;
 
     /**
      * The target of the commands.
      *
      * @param context the name of the cluster and login in the user's configuration
      */
-    public record Place(String context, String namespace) {
+    public record KubeTarget(String context, String namespace) {
 
         /** A description, such as {@code cluster kind-shop, namespace default}. */
         public String text() {
@@ -52,11 +52,11 @@ public final class Kubectl {
         }
     }
 
-    private Kubectl(Shell shell, Path folder, Place place) {
+    private Kubectl(Shell shell, Path folder, KubeTarget target) {
         this.shell = shell;
         this.folder = folder;
-        this.place = place;
-        this.flags = List.of("--context=" + place.context(), "--namespace=" + place.namespace());
+        this.target = target;
+        this.flags = List.of("--context=" + target.context(), "--namespace=" + target.namespace());
     }
 
     /**
@@ -70,28 +70,29 @@ public final class Kubectl {
     public static Kubectl of(
             Shell shell, Path folder, Optional<String> context, Optional<String> namespace) {
         var view = Program.in(folder, "kubectl", "config", "view", "--minify", "-o", "json");
-        var asked = view.with(context.map(name -> List.of("--context=" + name)).orElse(List.of()));
-        var result = first(shell, asked);
+        var command =
+                view.with(context.map(name -> List.of("--context=" + name)).orElse(List.of()));
+        var result = runFirst(shell, command);
         if (!result.succeeded()) {
             throw new Failure(
                     context.map(name -> "kubectl knows no context '" + name + "'")
                                     .orElse("kubectl has no current context")
                             + "; kubectl config get-contexts lists them, --context chooses one",
-                    sentences(result));
+                    errorLines(result));
         }
-        var configuration = json(asked, result);
+        var configuration = json(command, result);
         var contexts = configuration.at("contexts").items();
         var own = contexts.isEmpty() ? "" : contexts.getFirst().at("context", "namespace").text();
-        var place =
-                new Place(
+        var target =
+                new KubeTarget(
                         configuration.at("current-context").text(),
                         namespace.orElse(own.isEmpty() ? "default" : own));
-        return new Kubectl(shell, folder, place);
+        return new Kubectl(shell, folder, target);
     }
 
-    private static Output first(Shell shell, Program program) {
+    private static Output runFirst(Shell shell, Program program) {
         try {
-            return shell.ask(program, "");
+            return shell.runWithInput(program, "");
         } catch (MissingProgram missing) {
             throw new Failure(
                     Failure.TOOL_MISSING,
@@ -100,19 +101,19 @@ public final class Kubectl {
         }
     }
 
-    public Place place() {
-        return place;
+    public KubeTarget target() {
+        return target;
     }
 
     /** A command with the context and the namespace. */
-    public Program program(String... words) {
-        var program = Program.in(folder, "kubectl").with(flags).with(List.of(words));
-        return words[0].equals("get") ? program.with(SOON) : program;
+    public Program program(String... arguments) {
+        var program = Program.in(folder, "kubectl").with(flags).with(List.of(arguments));
+        return arguments[0].equals("get") ? program.with(GET_TIMEOUT) : program;
     }
 
     /** Runs a command; the caller looks at its status. */
-    Output ask(Program program) {
-        return shell.ask(program, "");
+    Output run(Program program) {
+        return shell.runWithInput(program, "");
     }
 
     /**
@@ -120,8 +121,8 @@ public final class Kubectl {
      *
      * @throws Failure when it fails
      */
-    String text(String... words) {
-        return told(program(words), "").output();
+    String text(String... arguments) {
+        return runChecked(program(arguments), "").output();
     }
 
     /**
@@ -129,9 +130,9 @@ public final class Kubectl {
      *
      * @throws Failure when it fails
      */
-    JsonValue json(String... words) {
-        var program = program(words).with(List.of("-o", "json"));
-        return json(program, told(program, ""));
+    JsonValue json(String... arguments) {
+        var program = program(arguments).with(List.of("-o", "json"));
+        return json(program, runChecked(program, ""));
     }
 
     /**
@@ -139,12 +140,12 @@ public final class Kubectl {
      *
      * @throws Failure when it fails
      */
-    void tell(String document, String... words) {
-        told(program(words), document);
+    void runWithInput(String document, String... arguments) {
+        runChecked(program(arguments), document);
     }
 
-    private Output told(Program program, String input) {
-        var result = shell.ask(program, input);
+    private Output runChecked(Program program, String input) {
+        var result = shell.runWithInput(program, input);
         if (!result.succeeded()) {
             throw failure(program, result);
         }
@@ -153,17 +154,17 @@ public final class Kubectl {
 
     /** Why a command failed, and what to do. */
     Failure failure(Program program, Output result) {
-        return new Failure(sentence(program, result.errors()), sentences(result));
+        return new Failure(failureMessage(program, result.errors()), errorLines(result));
     }
 
-    private String sentence(Program program, String errors) {
-        var cluster = "the cluster of context " + place.context();
+    private String failureMessage(Program program, String errors) {
+        var cluster = "the cluster of context " + target.context();
         if (UNREACHABLE.matcher(errors).find()) {
             return cluster
                     + " does not respond; see that it runs and that this machine reaches it, or"
                     + " choose another one with --context";
         }
-        if (UNKNOWN_LOGIN.matcher(errors).find()) {
+        if (UNAUTHORIZED.matcher(errors).find()) {
             return cluster
                     + " does not accept your login; log in again, or choose another one with"
                     + " --context";
@@ -171,21 +172,21 @@ public final class Kubectl {
         if (NO_NAMESPACE.matcher(errors).find()) {
             return ("there is no namespace %2$s; create it with kubectl"
                             + " --context=%1$s create namespace %2$s")
-                    .formatted(place.context(), place.namespace());
+                    .formatted(target.context(), target.namespace());
         }
         return "'" + shortened(program) + "' failed";
     }
 
     /** The command line without the common options. */
     private String shortened(Program program) {
-        var words = new ArrayList<>(program.words());
-        words.removeAll(flags);
-        words.removeAll(SOON);
-        return String.join(" ", words);
+        var arguments = new ArrayList<>(program.command());
+        arguments.removeAll(flags);
+        arguments.removeAll(GET_TIMEOUT);
+        return String.join(" ", arguments);
     }
 
     /** The human-readable lines of the error output. */
-    static List<String> sentences(Output result) {
+    static List<String> errorLines(Output result) {
         return result.errors()
                 .lines()
                 .filter(line -> !LOG_LINE.matcher(line).matches())

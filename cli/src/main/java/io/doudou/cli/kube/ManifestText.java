@@ -23,11 +23,11 @@ final class ManifestText {
     private static final int GOSSIP_PORT = 56199;
 
     /** The extra time to exit after the shutdown delay and the grace period. */
-    private static final Duration LAST = Duration.ofSeconds(5);
+    private static final Duration EXIT_TIME = Duration.ofSeconds(5);
 
     private static final Duration MARGIN = Duration.ofSeconds(5);
 
-    private static final Pattern PLACE = Pattern.compile("\\$\\{([a-z-]+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z-]+)}");
     private static final Pattern LINE_BEGIN = Pattern.compile("(?m)^(?=.)");
 
     private final PodSettings settings;
@@ -38,49 +38,50 @@ final class ManifestText {
     ManifestText(Path project, String service, String image) {
         this.settings = new PodSettings(project, Map.of());
         this.service = service;
-        this.hasDatabase = hasDatabase(project) && !settings.open().containsKey("DB_HOST");
+        this.hasDatabase = hasDatabase(project) && !settings.nonSecret().containsKey("DB_HOST");
         values.put("service", service);
         values.put("image", image);
         values.put("port", String.valueOf(settings.port()));
         values.put("manage-port", String.valueOf(settings.managePort()));
         values.put("gossip-port", String.valueOf(GOSSIP_PORT));
         values.put("root-path", settings.rootPath());
-        var grace = PodSettings.STOP_DELAY.plus(settings.grace()).plus(LAST).plus(MARGIN);
+        var grace = PodSettings.STOP_DELAY.plus(settings.grace()).plus(EXIT_TIME).plus(MARGIN);
         values.put("grace", String.valueOf(grace.toSeconds()));
-        values.put("budget", part("budget.yaml"));
+        values.put("budget", render("budget.yaml"));
     }
 
     private static boolean hasDatabase(Path project) {
         return Files.isRegularFile(project.resolve("pom.xml"))
-                && Project.around(project).service(project).usesDatabase();
+                && Project.containing(project).service(project).usesDatabase();
     }
 
     String deployment() {
-        return whole("deployment.yaml", false);
+        return manifest("deployment.yaml", false);
     }
 
     String statefulSet() {
-        return whole("statefulset.yaml", true);
+        return manifest("statefulset.yaml", true);
     }
 
-    private String whole(String template, boolean isCluster) {
+    private String manifest(String template, boolean isCluster) {
         values.put("values", indented(2, configuration(isCluster)));
-        values.put("settings", part("settings.yaml"));
+        values.put("settings", render("settings.yaml"));
         var usesApi = !isCluster && settings.isRegistry("kubernetes");
-        var account = usesApi ? "\n---\n" + part("account.yaml") : "";
-        values.put("service-document", part("service.yaml") + account);
+        var account = usesApi ? "\n---\n" + render("account.yaml") : "";
+        values.put("service-document", render("service.yaml") + account);
         values.put(
                 "account",
                 usesApi ? "serviceAccountName: " + service : "automountServiceAccountToken: false");
-        values.put("gossip-ports", isCluster ? "\n" + indented(8, part("gossip-ports.yaml")) : "");
+        values.put(
+                "gossip-ports", isCluster ? "\n" + indented(8, render("gossip-ports.yaml")) : "");
         values.put("environment", environment(isCluster));
-        values.put("pod", indented(4, part("pod.yaml")));
-        return part(template) + "\n";
+        values.put("pod", indented(4, render("pod.yaml")));
+        return render(template) + "\n";
     }
 
     private String environment(boolean isCluster) {
-        var gossip = isCluster ? part("gossip-environment.yaml") + "\n" : "";
-        var database = hasDatabase ? part("database-environment.yaml") : "";
+        var gossip = isCluster ? render("gossip-environment.yaml") + "\n" : "";
+        var database = hasDatabase ? render("database-environment.yaml") : "";
         var all = (gossip + database).stripTrailing();
         return all.isEmpty() ? "" : "\n      env:\n" + indented(8, all);
     }
@@ -107,7 +108,7 @@ final class ManifestText {
                     "To join the cluster of other services, name their headless Services, too.");
             add(lines, "GDD_MEM_SEED", service + "-headless");
         }
-        settings.open().entrySet().stream()
+        settings.nonSecret().entrySet().stream()
                 .filter(
                         it ->
                                 !it.getKey().equals("GDD_REGISTRY")
@@ -140,20 +141,24 @@ final class ManifestText {
                 .collect(Collectors.joining("", "\"", "\""));
     }
 
-    private static String escaped(int letter) {
-        return switch (letter) {
+    private static String escaped(int codePoint) {
+        return switch (codePoint) {
             case '"' -> "\\\"";
             case '\\' -> "\\\\";
             case '\n' -> "\\n";
             case '\r' -> "\\r";
             case '\t' -> "\\t";
-            default -> letter < ' ' ? "\\x%02x".formatted(letter) : Character.toString(letter);
+            default ->
+                    codePoint < ' '
+                            ? "\\x%02x".formatted(codePoint)
+                            : Character.toString(codePoint);
         };
     }
 
-    private String part(String template) {
-        return PLACE.matcher(text(template))
-                .replaceAll(place -> Matcher.quoteReplacement(value(place.group(1))))
+    private String render(String template) {
+        return PLACEHOLDER
+                .matcher(text(template))
+                .replaceAll(placeholder -> Matcher.quoteReplacement(value(placeholder.group(1))))
                 .stripTrailing();
     }
 

@@ -65,7 +65,7 @@ public final class Manifests {
      * lower case, with dashes for what the DNS does not allow, and cut to 50 characters.
      */
     public static String serviceName(Path project) {
-        var chosen = new PodSettings(project, Map.of()).open().get("GDD_SERVICE_NAME");
+        var chosen = new PodSettings(project, Map.of()).nonSecret().get("GDD_SERVICE_NAME");
         var name = Optional.ofNullable(chosen).orElseGet(() -> ofFolder(project));
         var label = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         var cut = label.substring(0, Math.min(label.length(), NAME_CHARS_MAX));

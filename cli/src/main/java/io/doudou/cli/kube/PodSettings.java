@@ -55,7 +55,7 @@ final class PodSettings {
                         + "([^a-z0-9.-].*)?|jdbc:(h2|sqlite):.*");
 
     /** Settings that the manifests set themselves, or that are useless in a container. */
-    private static final Set<String> OF_MACHINE =
+    private static final Set<String> MACHINE_SETTINGS =
             Set.of(
                     "GDD_ENV",
                     "GDD_HOST",
@@ -77,7 +77,7 @@ final class PodSettings {
                     "GDD_MEM_SEED");
 
     private final Settings settings;
-    private final Map<String, String> open = new TreeMap<>();
+    private final Map<String, String> nonSecret = new TreeMap<>();
     private final Map<String, String> secrets = new TreeMap<>();
     private final List<String> local = new ArrayList<>();
 
@@ -91,9 +91,10 @@ final class PodSettings {
         this.settings = read(project, environment);
         for (var name : names(project)) {
             var value = settings.text(name).orElse("").strip();
-            boolean isOfMachine = OF_MACHINE.contains(name) || value.equals(ExampleLogins.EXAMPLE);
-            if (!value.isEmpty() && !isOfMachine) {
-                divide(name, value);
+            boolean isMachineSetting =
+                    MACHINE_SETTINGS.contains(name) || value.equals(ExampleLogins.EXAMPLE);
+            if (!value.isEmpty() && !isMachineSetting) {
+                classify(name, value);
             }
         }
     }
@@ -108,8 +109,8 @@ final class PodSettings {
 
     private Set<String> names(Path project) {
         var names = new TreeSet<>(Set.of(DATABASE));
-        var special = settings.get(Settings.ENVIRONMENT);
-        for (var file : List.of(".env", special.isEmpty() ? ".env" : ".env." + special)) {
+        var profile = settings.get(Settings.ENVIRONMENT);
+        for (var file : List.of(".env", profile.isEmpty() ? ".env" : ".env." + profile)) {
             var text = text(project.resolve(file));
             VARIABLE.matcher(text).results().forEach(found -> names.add(found.group(1)));
         }
@@ -124,19 +125,19 @@ final class PodSettings {
         }
     }
 
-    private void divide(String name, String value) {
+    private void classify(String name, String value) {
         if (LOCAL.matcher(value).matches()) {
             local.add(name);
         } else if (SECRET.matcher(name).matches() || LOGIN.matcher(value).matches()) {
             secrets.put(name, value);
         } else {
-            open.put(name, value);
+            nonSecret.put(name, value);
         }
     }
 
     /** The settings that are not secret. */
-    Map<String, String> open() {
-        return open;
+    Map<String, String> nonSecret() {
+        return nonSecret;
     }
 
     /** Passwords, keys and addresses with a login. */

@@ -1,6 +1,6 @@
 package io.doudou.cli.kube;
 
-import io.doudou.cli.kube.PodTrouble.Weight;
+import io.doudou.cli.kube.PodDiagnosis.Severity;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.time.Ticker;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Waits for a rollout, shows its progress, and diagnoses nodes that do not start. */
 final class Rollout {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Kubectl kubectl;
     private final Terminal terminal;
@@ -38,44 +38,47 @@ final class Rollout {
      * @throws Failure when one cannot start, or it takes too long
      */
     void await(String reference) throws InterruptedException {
-        var end = ticker.nanos() + timeout.toNanos();
-        var workload = look(reference);
+        var deadline = ticker.nanos() + timeout.toNanos();
+        var workload = fetch(reference);
         while (!workload.isComplete()) {
-            int done = workload.done();
+            int done = workload.readyReplicas();
             try (var step = terminal.step(progress(workload, done + 1))) {
-                while (!workload.isComplete() && workload.done() <= done) {
-                    giveUpIfHopeless(workload, end);
-                    ticker.sleep(PAUSE);
-                    workload = look(reference);
+                while (!workload.isComplete() && workload.readyReplicas() <= done) {
+                    checkForFailure(workload, deadline);
+                    ticker.sleep(POLL_INTERVAL);
+                    workload = fetch(reference);
                 }
                 step.done();
             }
         }
-        terminal.done("%s runs on %d of %2$d nodes".formatted(workload.name(), workload.wanted()));
+        terminal.done(
+                "%s runs on %d of %2$d nodes"
+                        .formatted(workload.name(), workload.desiredReplicas()));
     }
 
     private static String progress(Workload workload, int next) {
-        return "Node %d of %d".formatted(Math.min(next, workload.wanted()), workload.wanted());
+        return "Node %d of %d"
+                .formatted(Math.min(next, workload.desiredReplicas()), workload.desiredReplicas());
     }
 
-    private Workload look(String reference) {
+    private Workload fetch(String reference) {
         return new Workload(kubectl.json("get", reference));
     }
 
-    private void giveUpIfHopeless(Workload workload, long end) {
-        var isOver = workload.isStuck() || ticker.nanos() - end >= 0;
+    private void checkForFailure(Workload workload, long deadline) {
+        var isOver = workload.isStuck() || ticker.nanos() - deadline >= 0;
         var worst =
                 newPods(workload)
-                        .flatMap(pod -> PodTrouble.of(pod).stream())
-                        .max(Comparator.comparing(PodTrouble::weight));
-        if (worst.isPresent() && (isOver || worst.get().weight() == Weight.FINAL)) {
+                        .flatMap(pod -> PodDiagnosis.of(pod).stream())
+                        .max(Comparator.comparing(PodDiagnosis::severity));
+        if (worst.isPresent() && (isOver || worst.get().severity() == Severity.FINAL)) {
             throw failure(worst.get());
         }
         if (isOver) {
-            throw late(workload);
+            throw timeoutFailure(workload);
         }
-        worst.filter(it -> it.weight() == Weight.PASSING)
-                .map(PodTrouble::sentence)
+        worst.filter(it -> it.severity() == Severity.PASSING)
+                .map(PodDiagnosis::message)
                 .filter(shownWarnings::add)
                 .ifPresent(terminal::warning);
     }
@@ -88,24 +91,24 @@ final class Rollout {
                 .filter(pod -> workload.isNew(pod, objects));
     }
 
-    private Failure failure(PodTrouble trouble) {
-        var details = new ArrayList<>(trouble.details(kubectl));
+    private Failure failure(PodDiagnosis diagnosis) {
+        var details = new ArrayList<>(diagnosis.details(kubectl));
         details.add("  Back to the version before this one: doudou svc deploy --undo");
-        return new Failure(trouble.sentence(), details);
+        return new Failure(diagnosis.message(), details);
     }
 
     /**
      * The timeout failure when no new pod is unready; the cluster may be refusing to create one.
      */
-    private Failure late(Workload workload) {
-        var details = new ArrayList<>(workload.refusals());
-        details.addAll(PodTrouble.warnings(workload.name(), kubectl));
+    private Failure timeoutFailure(Workload workload) {
+        var details = new ArrayList<>(workload.replicaFailures());
+        details.addAll(PodDiagnosis.warnings(workload.name(), kubectl));
         details.add("  kubectl describe " + workload.reference() + " says more");
         return new Failure(
                 "%d of %d nodes of %s run after %d s"
                         .formatted(
-                                workload.done(),
-                                workload.wanted(),
+                                workload.readyReplicas(),
+                                workload.desiredReplicas(),
                                 workload.name(),
                                 timeout.toSeconds()),
                 details);

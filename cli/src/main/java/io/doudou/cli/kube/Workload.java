@@ -57,30 +57,32 @@ record Workload(JsonValue json) {
     }
 
     /** The desired number of replicas. */
-    int wanted() {
+    int desiredReplicas() {
         return json.at("spec", "replicas").number();
     }
 
     /** The number of updated, ready replicas, assuming that all unready ones are new. */
-    int done() {
+    int readyReplicas() {
         int unready = status("replicas") - status("availableReplicas");
-        return isSeen() ? Math.max(0, status("updatedReplicas") - unready) : 0;
+        return isObserved() ? Math.max(0, status("updatedReplicas") - unready) : 0;
     }
 
     /** Whether the rollout is complete, and no old node is left. */
     boolean isComplete() {
-        return isSeen() && done() >= wanted() && status("replicas") <= wanted();
+        return isObserved()
+                && readyReplicas() >= desiredReplicas()
+                && status("replicas") <= desiredReplicas();
     }
 
     /** Whether the rollout has exceeded its progress deadline. */
     boolean isStuck() {
-        return isSeen()
+        return isObserved()
                 && json.at("status", "conditions").items().stream()
                         .anyMatch(it -> it.at("reason").text().equals("ProgressDeadlineExceeded"));
     }
 
     /** Why the cluster cannot create pods, such as an exhausted quota. */
-    List<String> refusals() {
+    List<String> replicaFailures() {
         return json.at("status", "conditions").items().stream()
                 .filter(it -> it.at("type").text().equals("ReplicaFailure"))
                 .map(it -> "  " + it.at("message").text())
@@ -107,7 +109,7 @@ record Workload(JsonValue json) {
     }
 
     /** Whether the status is about the latest change. */
-    private boolean isSeen() {
+    private boolean isObserved() {
         return json.at("status", "observedGeneration").number() >= generation();
     }
 

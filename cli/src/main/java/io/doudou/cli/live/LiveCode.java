@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 final class LiveCode implements AutoCloseable {
 
     /** The longest wait for the previous version's shutdown, and again for its main thread. */
-    private static final Duration STOP_MAX = Duration.ofSeconds(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final String OWN = LiveCode.class.getPackageName();
+    private static final String OWN_PACKAGE = LiveCode.class.getPackageName();
 
     private final String[] arguments;
     private final PrintStream out;
@@ -39,7 +39,7 @@ final class LiveCode implements AutoCloseable {
         this.port = new LivePort(this::onReady);
     }
 
-    void follow(LiveCommand command) {
+    void execute(LiveCommand command) {
         switch (command) {
             case LiveCommand.Hold hold -> {
                 heldNanos = System.nanoTime();
@@ -62,7 +62,7 @@ final class LiveCode implements AutoCloseable {
     private void stop(Version old) {
         try {
             var stopping = Thread.ofPlatform().daemon().name("stopping").start(port::stop);
-            stopping.join(STOP_MAX);
+            stopping.join(STOP_TIMEOUT);
             old.end();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -109,15 +109,15 @@ final class LiveCode implements AutoCloseable {
         private void failed(Throwable failure) {
             var reason = mainClass + " ended with " + failure;
             out.println("doudou: " + reason);
-            ownLines(failure).forEach(line -> out.println("    at " + line));
+            serviceFrames(failure).forEach(line -> out.println("    at " + line));
             port.refuse(reason);
         }
 
         /** The stack trace without the calls that lead to the main method. */
-        private static List<StackTraceElement> ownLines(Throwable failure) {
+        private static List<StackTraceElement> serviceFrames(Throwable failure) {
             var lines =
                     Stream.of(failure.getStackTrace())
-                            .takeWhile(line -> !line.getClassName().startsWith(OWN))
+                            .takeWhile(line -> !line.getClassName().startsWith(OWN_PACKAGE))
                             .toList();
             var end = lines.size();
             while (end > 0 && lines.get(end - 1).getClassName().contains(".reflect.")) {
@@ -128,7 +128,7 @@ final class LiveCode implements AutoCloseable {
 
         /** Waits for the main thread, and closes the class loader only if that has ended. */
         void end() throws InterruptedException {
-            thread.join(STOP_MAX);
+            thread.join(STOP_TIMEOUT);
             if (!thread.isAlive()) {
                 close(classes);
             }

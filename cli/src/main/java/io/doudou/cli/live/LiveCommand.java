@@ -27,10 +27,10 @@ public sealed interface LiveCommand {
         return switch (this) {
             case Hold hold -> "hold";
             case Release release -> "release";
-            case Problem problem -> "problem " + coded(problem.text());
+            case Problem problem -> "problem " + encoded(problem.text());
             case Load load ->
                     Stream.concat(Stream.of(load.mainClass()), load.folders().stream())
-                            .map(LiveCommand::coded)
+                            .map(LiveCommand::encoded)
                             .collect(Collectors.joining(" ", "load ", ""));
         };
     }
@@ -54,7 +54,7 @@ public sealed interface LiveCommand {
         };
     }
 
-    private static String coded(String text) {
+    private static String encoded(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 

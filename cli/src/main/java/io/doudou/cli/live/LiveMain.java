@@ -22,10 +22,10 @@ public final class LiveMain {
     public static void main(String[] arguments) throws IOException {
         var code = new LiveCode(arguments, System.out);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(code)));
-        var orders =
+        var commands =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
-        for (var line = orders.readLine(); line != null; line = orders.readLine()) {
-            code.follow(LiveCommand.of(line));
+        for (var line = commands.readLine(); line != null; line = commands.readLine()) {
+            code.execute(LiveCommand.of(line));
         }
         System.exit(0);
     }

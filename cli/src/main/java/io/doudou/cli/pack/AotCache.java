@@ -40,27 +40,27 @@ public final class AotCache {
     /**
      * Creates the cache unless it is up to date. A service that does not start gets none.
      *
-     * @param notes the folder for the fingerprints of the inputs
+     * @param fingerprints the folder for the fingerprints of the inputs
      */
-    public void update(PackedService service, Path notes) {
+    public void update(PackedService service, Path fingerprints) {
         try {
-            new Fingerprint(notes.resolve("cache"))
+            new Fingerprint(fingerprints.resolve("cache"))
                     .with(service.java())
                     .with(Runtime.version().toString())
                     .with(String.join(" ", PackedService.FLAGS))
                     .with(service.libraries())
-                    .ifChanged(service.cacheFile(), () -> train(service, notes));
+                    .ifChanged(service.cacheFile(), () -> train(service, fingerprints));
         } catch (IOException broken) {
             throw new Failure("cannot write " + service.cacheFile() + ": " + broken, broken);
         }
     }
 
-    private void train(PackedService service, Path notes) throws IOException {
+    private void train(PackedService service, Path fingerprints) throws IOException {
         var file = service.cacheFile();
         Files.createDirectories(service.cache());
         Files.deleteIfExists(file);
         try (var step = terminal.step("Training the start of " + service.name())) {
-            var outcome = shell.run(training(service, notes));
+            var outcome = shell.run(training(service, fingerprints));
             if (outcome.succeeded() && Files.exists(file)) {
                 ContentTime.set(file);
                 step.done();
@@ -72,27 +72,29 @@ public final class AotCache {
         }
     }
 
-    private Program training(PackedService service, Path notes) throws IOException {
+    private Program training(PackedService service, Path fingerprints) throws IOException {
         var port = String.valueOf(freePort());
         var libraries = service.folder().resolve(PackedService.LIBRARIES).toString();
         var jar = service.application().resolve(service.jar()).toString();
         var program =
-                Program.in(Files.createDirectories(notes.resolve("training")), service.java())
+                Program.in(
+                                Files.createDirectories(fingerprints.resolve("training")),
+                                service.java())
                         .with(PackedService.FLAGS)
                         .with(List.of("-XX:AOTCacheOutput=" + service.cacheFile()))
                         .with(List.of("-cp", libraries, MAIN, port, service.mainClass(), jar));
-        return alone(program, port);
+        return isolated(program, port);
     }
 
     /** Without the settings of this shell, which may name databases and clusters. */
-    private Program alone(Program program, String port) {
-        var alone = program;
+    private Program isolated(Program program, String port) {
+        var isolated = program;
         for (var name : environment.keySet()) {
             if (name.matches("(GDD|MICRO|DB)_.*")) {
-                alone = alone.with(name, "");
+                isolated = isolated.with(name, "");
             }
         }
-        return alone.with("GDD_HOST", "127.0.0.1")
+        return isolated.with("GDD_HOST", "127.0.0.1")
                 .with("GDD_PORT", port)
                 .with("GDD_MANAGE_ENABLE", "true");
     }

@@ -28,9 +28,9 @@ public record Commit(String revision, Instant time) {
         if (!last.succeeded() || last.lines().isEmpty()) {
             return NONE;
         }
-        var words = last.lines().getLast().split(" ");
-        var time = OffsetDateTime.parse(words[1]).toInstant();
-        return new Commit(words[0] + (isChanged(folder, shell) ? "-dirty" : ""), time);
+        var parts = last.lines().getLast().split(" ");
+        var time = OffsetDateTime.parse(parts[1]).toInstant();
+        return new Commit(parts[0] + (isChanged(folder, shell) ? "-dirty" : ""), time);
     }
 
     /** Ignores the Kubernetes files, which every push changes and the image does not contain. */

@@ -68,9 +68,9 @@ public final class DebianPackage {
 
     private void build(Path content, Path file) {
         // The usual compression takes several times as long for a Java runtime.
-        var words = new String[] {"dpkg-deb", "-Zgzip", "--root-owner-group", "--build"};
+        var arguments = new String[] {"dpkg-deb", "-Zgzip", "--root-owner-group", "--build"};
         var program =
-                Program.in(service.folder(), words)
+                Program.in(service.folder(), arguments)
                         .with(List.of(content.toString(), file.toString()));
         var outcome = shell.run(program);
         if (!outcome.succeeded()) {

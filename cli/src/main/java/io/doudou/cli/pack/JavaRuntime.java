@@ -38,11 +38,11 @@ public final class JavaRuntime {
     /**
      * Creates the runtime unless it is up to date.
      *
-     * @param notes the folder for the fingerprints of the inputs
+     * @param fingerprints the folder for the fingerprints of the inputs
      */
-    public void update(PackedService service, Path notes) {
+    public void update(PackedService service, Path fingerprints) {
         try {
-            new Fingerprint(notes.resolve("runtime"))
+            new Fingerprint(fingerprints.resolve("runtime"))
                     .with(Runtime.version().toString())
                     .with(MODULES)
                     .ifChanged(service.runtime(), () -> link(service));

@@ -55,16 +55,16 @@ public record PackedService(Path folder, String name, String mainClass, String j
                 : Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** The command that starts the service when it is installed at {@code place}. */
-    public List<String> command(String place) {
-        var java = Files.exists(folder.resolve(JAVA)) ? place + "/" + JAVA : "java";
-        var words = new ArrayList<>(List.of(java));
-        words.addAll(FLAGS);
+    /** The command that starts the service when it is installed at {@code installFolder}. */
+    public List<String> command(String installFolder) {
+        var java = Files.exists(folder.resolve(JAVA)) ? installFolder + "/" + JAVA : "java";
+        var arguments = new ArrayList<>(List.of(java));
+        arguments.addAll(FLAGS);
         if (Files.exists(cacheFile())) {
-            words.add("-XX:AOTCache=" + place + "/" + CACHE);
+            arguments.add("-XX:AOTCache=" + installFolder + "/" + CACHE);
         }
-        var classPath = place + "/" + LIBRARIES + ":" + place + "/app/" + jar;
-        words.addAll(List.of("-cp", classPath, mainClass));
-        return words;
+        var classPath = installFolder + "/" + LIBRARIES + ":" + installFolder + "/app/" + jar;
+        arguments.addAll(List.of("-cp", classPath, mainClass));
+        return arguments;
     }
 }

@@ -60,10 +60,10 @@ public final class Packing {
     private Map<String, byte[]> libraries() throws IOException {
         var jars = new LinkedHashMap<String, byte[]>();
         for (var library : service.jars()) {
-            jars.put(free(jars.keySet(), jarName(library)), content(library));
+            jars.put(uniqueName(jars.keySet(), jarName(library)), content(library));
         }
         var list =
-                new FixedJar()
+                new ReproducibleJar()
                         .with(Attributes.Name.CLASS_PATH, classPath(List.copyOf(jars.keySet())));
         for (var type : TRAINING) {
             try (var in = Packing.class.getClassLoader().getResourceAsStream(type)) {
@@ -78,10 +78,10 @@ public final class Packing {
         var jars = new LinkedHashMap<String, byte[]>();
         var others = service.ownClasses().stream().skip(1).filter(Files::exists).toList();
         for (var own : others) {
-            jars.put(free(jars.keySet(), jarName(own)), content(own));
+            jars.put(uniqueName(jars.keySet(), jarName(own)), content(own));
         }
         var main =
-                new FixedJar()
+                new ReproducibleJar()
                         .with(Attributes.Name.CLASS_PATH, classPath(List.copyOf(jars.keySet())))
                         .with(Attributes.Name.MAIN_CLASS, service.mainClass())
                         .with(service.module().classes());
@@ -91,7 +91,7 @@ public final class Packing {
 
     private static byte[] content(Path jarOrClasses) throws IOException {
         return Files.isDirectory(jarOrClasses)
-                ? new FixedJar().with(jarOrClasses).bytes()
+                ? new ReproducibleJar().with(jarOrClasses).bytes()
                 : Files.readAllBytes(jarOrClasses);
     }
 
@@ -109,12 +109,12 @@ public final class Packing {
     }
 
     /** Two libraries of different groups may have files of one name. */
-    private static String free(Set<String> taken, String name) {
-        var free = name;
-        for (var i = 2; taken.contains(free); i++) {
-            free = i + "-" + name;
+    private static String uniqueName(Set<String> taken, String name) {
+        var unique = name;
+        for (var i = 2; taken.contains(unique); i++) {
+            unique = i + "-" + name;
         }
-        return free;
+        return unique;
     }
 
     private static String classPath(List<String> names) {
@@ -136,8 +136,8 @@ public final class Packing {
             }
             ContentTime.set(path, file.getValue());
         }
-        for (var gone : old) {
-            Files.delete(gone);
+        for (var stale : old) {
+            Files.delete(stale);
         }
     }
 }

@@ -42,18 +42,19 @@ public final class ServiceImage {
 
     /** The options with which the program {@code doudou-image} builds it. */
     public List<String> options() {
-        var words = new ArrayList<>(List.of("--user", USER, "--folder", FOLDER, "--port", PORT));
-        environment().forEach((name, value) -> words.addAll(List.of("--env", name, value)));
+        var arguments =
+                new ArrayList<>(List.of("--user", USER, "--folder", FOLDER, "--port", PORT));
+        environment().forEach((name, value) -> arguments.addAll(List.of("--env", name, value)));
         Stream.of(service.runtime(), service.libraries(), service.cache(), service.application())
                 .filter(Files::exists)
                 .map(layer -> List.of(layer.getFileName().toString(), layer.toString()))
                 .forEach(
                         layer -> {
-                            words.add("--layer");
-                            words.addAll(layer);
-                            words.add(FOLDER + "/" + layer.getFirst());
+                            arguments.add("--layer");
+                            arguments.addAll(layer);
+                            arguments.add(FOLDER + "/" + layer.getFirst());
                         });
-        service.command(FOLDER).forEach(word -> words.addAll(List.of("--entrypoint", word)));
-        return words;
+        service.command(FOLDER).forEach(word -> arguments.addAll(List.of("--entrypoint", word)));
+        return arguments;
     }
 }

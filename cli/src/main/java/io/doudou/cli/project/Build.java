@@ -26,7 +26,7 @@ public final class Build {
      * Elements of a POM's build section that this class does not support: other processors, other
      * folders, filtered resources, other tools.
      */
-    private static final Set<String> NOT_PLAIN =
+    private static final Set<String> UNSUPPORTED_ELEMENTS =
             Set.of(
                     "annotationProcessorPaths",
                     "annotationProcessors",
@@ -62,23 +62,28 @@ public final class Build {
      */
     public static boolean isPlain(Project project, String doudouVersion) {
         var poms = project.modules().stream().map(Module::pom).toList();
-        return poms.stream().noneMatch(pom -> pom.build().stream().anyMatch(NOT_PLAIN::contains))
+        return poms.stream()
+                        .noneMatch(
+                                pom ->
+                                        pom.build().stream()
+                                                .anyMatch(UNSUPPORTED_ELEMENTS::contains))
                 && project.modules().stream()
                         .filter(module -> !module.javaFiles().isEmpty())
-                        .allMatch(module -> inheritsOurs(module.pom(), poms, doudouVersion));
+                        .allMatch(
+                                module -> inheritsDoudouParent(module.pom(), poms, doudouVersion));
     }
 
     /**
      * Whether the parent POM, or one above it, is that of Doudou. Other parents may configure
      * anything.
      */
-    static boolean inheritsOurs(Pom pom, List<Pom> all, String doudouVersion) {
+    static boolean inheritsDoudouParent(Pom pom, List<Pom> all, String doudouVersion) {
         var parent = pom.parent().orElse("");
         return parent.equals("io.doudou:doudou-parent:" + doudouVersion)
                 || all.stream()
                         .filter(other -> !other.equals(pom))
                         .filter(other -> parent.contains(":" + other.artifact() + ":"))
-                        .anyMatch(other -> inheritsOurs(other, all, doudouVersion));
+                        .anyMatch(other -> inheritsDoudouParent(other, all, doudouVersion));
     }
 
     /** Whether all classes are newer than the sources. */
@@ -130,7 +135,7 @@ public final class Build {
 
     /** Removes the stamp, so that a build that fails or is killed is repeated. */
     private static void begin(Module module) {
-        forget(module);
+        invalidate(module);
         try {
             FileTree.write(module.startStamp(), new byte[0]);
         } catch (IOException broken) {
@@ -161,8 +166,8 @@ public final class Build {
         public List<String> report(Project project, Terminal terminal) {
             messages.stream()
                     .filter(it -> !it.error())
-                    .forEach(it -> terminal.warning(it.shown(project)));
-            return messages.stream().filter(Message::error).map(it -> it.shown(project)).toList();
+                    .forEach(it -> terminal.warning(it.format(project)));
+            return messages.stream().filter(Message::error).map(it -> it.format(project)).toList();
         }
     }
 
@@ -176,7 +181,7 @@ public final class Build {
         for (var module : project.modules()) {
             if (failed) {
                 // It would only repeat the errors, and is compiled when they are fixed.
-                forget(module);
+                invalidate(module);
             } else if (!isCurrent(module)) {
                 var compilation = compile(module);
                 messages.addAll(compilation.messages());
@@ -193,7 +198,7 @@ public final class Build {
         }
     }
 
-    private static void forget(Module module) {
+    private static void invalidate(Module module) {
         try {
             Files.deleteIfExists(module.stamp());
         } catch (IOException broken) {
@@ -251,28 +256,28 @@ public final class Build {
         var kept = compilation.classes().keySet();
         for (var file : Module.files(module.classes(), "")) {
             var path = module.classes().relativize(file).toString().replace('\\', '/');
-            if (isMadeHere(path) && !kept.contains(path)) {
-                forgetDependents(module);
+            if (isCompilerOutput(path) && !kept.contains(path)) {
+                invalidateDependents(module);
                 Files.delete(file);
             }
         }
         for (var output : compilation.classes().entrySet()) {
             var file = module.classes().resolve(output.getKey());
             if (!FileTree.hasContent(file, output.getValue())) {
-                forgetDependents(module);
+                invalidateDependents(module);
                 FileTree.write(file, output.getValue());
             }
         }
     }
 
     /** Runs before a class changes, because the build may end before it reaches these modules. */
-    private void forgetDependents(Module module) {
+    private void invalidateDependents(Module module) {
         project.modules().stream()
                 .filter(other -> libraries(other).toCompile().contains(module.classes()))
-                .forEach(Build::forget);
+                .forEach(Build::invalidate);
     }
 
-    private static boolean isMadeHere(String path) {
+    private static boolean isCompilerOutput(String path) {
         return path.endsWith(".class") || DOCUMENTS.stream().anyMatch(path::endsWith);
     }
 

@@ -57,7 +57,7 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     public List<String> errors(Path folder) {
         var errors = new ArrayList<String>();
         for (var error : compilation.errors()) {
-            errors.add(error.shown(folder));
+            errors.add(error.format(folder));
             advice(error).ifPresent(errors::add);
         }
         return errors;
@@ -120,7 +120,7 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     private Failure withoutMain() {
         return new Failure(
                 file.path().getFileName() + " has no main method to start",
-                service().map(this::startOf).orElse(EXAMPLE).lines().toList());
+                service().map(this::mainMethodHint).orElse(EXAMPLE).lines().toList());
     }
 
     /** The interface for which the generator has written routes. */
@@ -131,7 +131,7 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
                 .findFirst();
     }
 
-    private String startOf(String service) {
+    private String mainMethodHint(String service) {
         var simple = service.substring(service.lastIndexOf('/') + 1);
         var place =
                 models().stream()

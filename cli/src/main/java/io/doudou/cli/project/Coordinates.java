@@ -18,22 +18,22 @@ public record Coordinates(
 
     private static final String NAME = "([\\w.-]+)";
 
-    private static final Pattern WORD =
+    private static final Pattern SYNTAX =
             Pattern.compile(
                     NAME + ":" + NAME + "(?::([\\w.+-]+))?(?::" + NAME + ")?(?:@" + NAME + ")?");
 
     /**
      * Parses coordinates.
      *
-     * @param place the source position, for error messages
+     * @param position the source position, for error messages
      * @throws Failure if they are not valid
      */
-    static Coordinates of(String word, String place) {
-        var match = WORD.matcher(word);
+    static Coordinates of(String text, String position) {
+        var match = SYNTAX.matcher(text);
         if (!match.matches()) {
-            var sentence = place + ": '" + word + "' names no library";
+            var message = position + ": '" + text + "' names no library";
             throw new Failure(
-                    sentence, List.of("Write //DEPS group:artifact:version, several with spaces."));
+                    message, List.of("Write //DEPS group:artifact:version, several with spaces."));
         }
         return new Coordinates(
                 match.group(1),
@@ -47,7 +47,7 @@ public record Coordinates(
         return text == null ? other : text;
     }
 
-    boolean isListOfVersions() {
+    boolean isBom() {
         return type.equals("pom");
     }
 
@@ -63,7 +63,7 @@ public record Coordinates(
         element(xml, "version", version);
         element(xml, "classifier", classifier);
         element(xml, "type", type.equals("jar") ? "" : type);
-        element(xml, "scope", isListOfVersions() ? "import" : "");
+        element(xml, "scope", isBom() ? "import" : "");
         return xml.append("    </dependency>\n").toString();
     }
 

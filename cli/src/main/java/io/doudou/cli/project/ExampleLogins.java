@@ -21,7 +21,7 @@ public final class ExampleLogins {
 
     private static final String SCHEME_ROLES = "GDD_LOGIN_SCHEME_ROLES=true\n";
 
-    private final List<String> places;
+    private final List<String> keyLocations;
     private final boolean hasPasswords;
 
     /**
@@ -33,25 +33,25 @@ public final class ExampleLogins {
         var kinds = words.stream().map(each -> each[0]).collect(Collectors.toSet());
         boolean hasTokens = kinds.contains("bearer") || kinds.contains("oauth2");
         // Bearer comes first, because without a token it leaves the header to the others.
-        this.places =
+        this.keyLocations =
                 Stream.concat(
                                 Stream.of("bearer").filter(_ -> hasTokens),
                                 words.stream()
-                                        .filter(each -> isPlace(each[0]))
+                                        .filter(each -> isKeyLocation(each[0]))
                                         .map(each -> each[0] + " " + each[1]))
                         .toList();
         this.hasPasswords = kinds.contains("basic");
     }
 
-    private static boolean isPlace(String kind) {
+    private static boolean isKeyLocation(String kind) {
         return Set.of("header", "query", "cookie").contains(kind);
     }
 
     /** The values of the service's options, by their names in {@code LoginOptions}. */
     public Map<String, String> options() {
         var options = new LinkedHashMap<String, String>();
-        if (!places.isEmpty()) {
-            options.put("API_KEY_IN", String.join(", ", places));
+        if (!keyLocations.isEmpty()) {
+            options.put("API_KEY_IN", String.join(", ", keyLocations));
             options.put("API_KEYS", EXAMPLE);
         }
         if (hasPasswords) {
@@ -62,37 +62,40 @@ public final class ExampleLogins {
 
     /** Whether there are several schemes, so that methods may require one of them by its role. */
     public boolean hasSchemeRoles() {
-        return places.size() + (hasPasswords ? 1 : 0) > 1;
+        return keyLocations.size() + (hasPasswords ? 1 : 0) > 1;
     }
 
     /**
      * The login setting of a client that gets a role such as {@code header:api_key} or {@code **}.
      */
-    public String ofCaller(String role) {
+    public String clientLogin(String role) {
         return switch (role) {
-            case "**" -> ofCaller();
+            case "**" -> clientLogin();
             case "basic" -> "basic " + EXAMPLE;
             default -> role.replaceFirst(":", " ") + " " + SECRET;
         };
     }
 
     /** The login setting of a client that passes authentication: {@code bearer example-key}. */
-    public String ofCaller() {
-        return places.isEmpty() ? "basic " + EXAMPLE : places.getFirst() + " " + SECRET;
+    public String clientLogin() {
+        return keyLocations.isEmpty() ? "basic " + EXAMPLE : keyLocations.getFirst() + " " + SECRET;
     }
 
     /** The names of the headers, query parameters and cookies with a key, in lower case. */
     public Set<String> keyNames() {
-        return places.stream()
-                .filter(place -> place.contains(" "))
-                .map(place -> place.substring(place.indexOf(' ') + 1).toLowerCase(Locale.ROOT))
+        return keyLocations.stream()
+                .filter(location -> location.contains(" "))
+                .map(
+                        location ->
+                                location.substring(location.indexOf(' ') + 1)
+                                        .toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
 
     /** The lines to add to {@code .env}. */
     String settings() {
         var lines = new StringBuilder();
-        if (!places.isEmpty()) {
+        if (!keyLocations.isEmpty()) {
             lines.append(
                     """
 
@@ -102,10 +105,10 @@ public final class ExampleLogins {
                     GDD_LOGIN_API_KEYS=%s
                     """
                             .formatted(
-                                    places.stream()
-                                            .map(ExampleLogins::sent)
+                                    keyLocations.stream()
+                                            .map(ExampleLogins::exampleCredential)
                                             .collect(Collectors.joining(" or ")),
-                                    String.join(", ", places),
+                                    String.join(", ", keyLocations),
                                     EXAMPLE));
         }
         if (hasPasswords) {
@@ -128,9 +131,9 @@ public final class ExampleLogins {
     }
 
     /** The example credentials that a client sends. */
-    private static String sent(String place) {
-        var name = place.substring(place.indexOf(' ') + 1);
-        return switch (place.split(" ")[0]) {
+    private static String exampleCredential(String location) {
+        var name = location.substring(location.indexOf(' ') + 1);
+        return switch (location.split(" ")[0]) {
             case "bearer" -> "Authorization: Bearer " + SECRET;
             case "query" -> "?" + name + "=" + SECRET;
             case "cookie" -> "Cookie: " + name + "=" + SECRET;
@@ -141,9 +144,9 @@ public final class ExampleLogins {
     /** The lines of a Dockerfile with the login settings that are not secret; may be empty. */
     String environment() {
         var keys =
-                places.isEmpty()
+                keyLocations.isEmpty()
                         ? ""
-                        : "ENV GDD_LOGIN_API_KEY_IN=\"" + String.join(", ", places) + "\"\n";
+                        : "ENV GDD_LOGIN_API_KEY_IN=\"" + String.join(", ", keyLocations) + "\"\n";
         return hasSchemeRoles() ? keys + "ENV " + SCHEME_ROLES : keys;
     }
 }

@@ -13,44 +13,44 @@ public final class Failure extends RuntimeException {
     public static final int FAILED = 1;
 
     /** The command line is invalid. */
-    public static final int MISUSED = 2;
+    public static final int USAGE_ERROR = 2;
 
     /** A required tool, such as Maven, is not installed. */
     public static final int TOOL_MISSING = 3;
 
-    private final String sentence;
+    private final String message;
     private final int status;
     private final transient List<String> details;
 
-    public Failure(String sentence) {
-        this(FAILED, sentence, List.of());
+    public Failure(String message) {
+        this(FAILED, message, List.of());
     }
 
-    public Failure(String sentence, List<String> details) {
-        this(FAILED, sentence, details);
+    public Failure(String message, List<String> details) {
+        this(FAILED, message, details);
     }
 
-    public Failure(int status, String sentence, List<String> details) {
-        super(sentence);
-        this.sentence = sentence;
+    public Failure(int status, String message, List<String> details) {
+        super(message);
+        this.message = message;
         this.status = status;
         this.details = List.copyOf(details);
     }
 
-    public Failure(String sentence, Throwable cause) {
-        super(sentence, cause);
-        this.sentence = sentence;
+    public Failure(String message, Throwable cause) {
+        super(message, cause);
+        this.message = message;
         this.status = FAILED;
         this.details = List.of();
     }
 
     /** A failure for an invalid command line. */
-    public static Failure misused(String sentence) {
-        return new Failure(MISUSED, sentence, List.of());
+    public static Failure usageError(String message) {
+        return new Failure(USAGE_ERROR, message, List.of());
     }
 
-    public String sentence() {
-        return sentence;
+    public String message() {
+        return message;
     }
 
     public int status() {

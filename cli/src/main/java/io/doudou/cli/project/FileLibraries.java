@@ -62,7 +62,7 @@ public record FileLibraries(Path cache, String doudouVersion) {
         } catch (IOException broken) {
             throw new Failure("cannot write into " + folder + ": " + broken.getMessage(), broken);
         }
-        return Project.around(folder);
+        return Project.containing(folder);
     }
 
     private static String hash(byte[] content) {

@@ -35,7 +35,7 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
      * @param main the main class; empty if none
      */
     String text(String group, String artifact, String main) {
-        var lists = elements(libraries.stream().filter(Coordinates::isListOfVersions).toList());
+        var boms = elements(libraries.stream().filter(Coordinates::isBom).toList());
         return """
         <project xmlns="http://maven.apache.org/POM/4.0.0">
           <modelVersion>4.0.0</modelVersion>
@@ -68,11 +68,11 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
                         group,
                         artifact,
                         main,
-                        lists.isEmpty() ? "" : managed(lists.indent(2)),
+                        boms.isEmpty() ? "" : managed(boms.indent(2)),
                         elements(dependencies()) + (main.isEmpty() ? "" : TESTS));
     }
 
-    private static String managed(String lists) {
+    private static String managed(String boms) {
         return """
 
           <dependencyManagement>
@@ -80,12 +80,12 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
         %s    </dependencies>
           </dependencyManagement>
         """
-                .formatted(lists);
+                .formatted(boms);
     }
 
     private List<Coordinates> dependencies() {
         var all = new ArrayList<>(libraries);
-        all.removeIf(Coordinates::isListOfVersions);
+        all.removeIf(Coordinates::isBom);
         if (all.stream().noneMatch(DOUDOU::isSameLibrary)) {
             all.addFirst(DOUDOU);
         }

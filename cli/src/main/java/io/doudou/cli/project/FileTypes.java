@@ -49,11 +49,11 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
     private static FileTypes of(JavaFile file, Javac.Analysis analysis, Compilation compilation) {
         if (!compilation.succeeded()) {
             var folder = file.path().resolveSibling("").toAbsolutePath();
-            var errors = compilation.errors().stream().map(error -> error.shown(folder)).toList();
+            var errors = compilation.errors().stream().map(error -> error.format(folder)).toList();
             throw new Failure("it does not compile", errors);
         }
         var positions = Trees.instance(analysis.task()).getSourcePositions();
-        return new Reading(file, analysis.units().getFirst(), positions).types();
+        return new Splitter(file, analysis.units().getFirst(), positions).types();
     }
 
     /** The type to start: the one with the name of the file, or else the first with a main. */
@@ -83,15 +83,15 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
     }
 
     /** Splits a file at the source positions that the compiler reports. */
-    private record Reading(JavaFile file, CompilationUnitTree unit, SourcePositions positions) {
+    private record Splitter(JavaFile file, CompilationUnitTree unit, SourcePositions positions) {
 
         FileTypes types() {
-            var head = new ArrayList<Tree>(unit.getImports());
+            var preamble = new ArrayList<Tree>(unit.getImports());
             if (unit.getPackage() != null) {
-                head.addFirst(unit.getPackage());
+                preamble.addFirst(unit.getPackage());
             }
-            var begin = head.isEmpty() ? 0 : start(head.getFirst());
-            var end = head.isEmpty() ? 0 : end(head.getLast());
+            var begin = preamble.isEmpty() ? 0 : start(preamble.getFirst());
+            var end = preamble.isEmpty() ? 0 : end(preamble.getLast());
             var types = new ArrayList<Type>();
             for (var tree : unit.getTypeDecls()) {
                 if (tree instanceof ClassTree type) {
@@ -114,7 +114,7 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
                     .find()) {
                 throw new Failure("the main method is outside a class: move it into one first");
             }
-            return new Type(name, text, type.getMembers().stream().anyMatch(Reading::isMain));
+            return new Type(name, text, type.getMembers().stream().anyMatch(Splitter::isMain));
         }
 
         private static boolean isMain(Tree member) {

@@ -49,7 +49,7 @@ final class FirstProject {
                             terminal,
                             Shell.system());
         } catch (Failure failure) {
-            terminal.failure(failure.sentence());
+            terminal.failure(failure.message());
             failure.details().forEach(terminal::detail);
             System.exit(failure.status());
         }
@@ -62,9 +62,9 @@ final class FirstProject {
         var values = new HashMap<String, String>();
         var rest = new ArrayDeque<>(arguments);
         while (!rest.isEmpty()) {
-            var word = rest.pop();
-            var name = word.startsWith("-") ? OPTIONS.getOrDefault(word, "") : FOLDER;
-            var value = name.equals(PACKAGE) || name.equals(TYPE) ? rest.poll() : word;
+            var argument = rest.pop();
+            var name = argument.startsWith("-") ? OPTIONS.getOrDefault(argument, "") : FOLDER;
+            var value = name.equals(PACKAGE) || name.equals(TYPE) ? rest.poll() : argument;
             var isUnderstood = !name.isEmpty() && value != null && !value.isEmpty();
             if (!isUnderstood || values.putIfAbsent(name, value) != null) {
                 return Optional.empty();

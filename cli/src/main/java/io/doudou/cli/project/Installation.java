@@ -20,7 +20,7 @@ public record Installation(Path home) {
 
     private static final String END = "</project>";
 
-    private static final String ADVICE =
+    private static final String INSTALL_HINT =
             "<!-- Not found? Unzip the release of Doudou with this version, and run its install."
                     + " -->";
 
@@ -74,15 +74,15 @@ public record Installation(Path home) {
     }
 
     /** Adds a comment to a new project's POM on what to do if Maven cannot find Doudou. */
-    static List<Skeleton.File> explained(List<Skeleton.File> files) {
-        return files.stream().map(Installation::explained).toList();
+    static List<Skeleton.File> withInstallHint(List<Skeleton.File> files) {
+        return files.stream().map(Installation::withInstallHint).toList();
     }
 
-    private static Skeleton.File explained(Skeleton.File file) {
+    private static Skeleton.File withInstallHint(Skeleton.File file) {
         if (!file.path().equals("pom.xml")) {
             return file;
         }
-        var pom = file.content().replaceFirst("(?m)^( *)<parent>", "$1" + ADVICE + "\n$0");
+        var pom = file.content().replaceFirst("(?m)^( *)<parent>", "$1" + INSTALL_HINT + "\n$0");
         return new Skeleton.File(file.path(), pom);
     }
 

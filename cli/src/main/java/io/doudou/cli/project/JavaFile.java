@@ -24,7 +24,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
     private static final String DEPENDENCIES = "//DEPS ";
 
     /** JBang directives that are not supported. */
-    private static final Pattern UNREAD =
+    private static final Pattern UNSUPPORTED =
             Pattern.compile("//(REPOS|SOURCES|FILES|JAVA_OPTIONS|JAVAC_OPTIONS|MAIN) .*");
 
     /**
@@ -34,7 +34,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
      */
     public static JavaFile read(Path path) {
         if (!Files.isRegularFile(path)) {
-            throw Failure.misused(why(path));
+            throw Failure.usageError(notAFileMessage(path));
         }
         try {
             return of(path, TextFile.read(path));
@@ -45,7 +45,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
         }
     }
 
-    private static String why(Path path) {
+    private static String notAFileMessage(Path path) {
         if (!Files.isDirectory(path)) {
             return "there is no file " + path;
         }
@@ -59,9 +59,9 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
         var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith(DEPENDENCIES)) {
-                var place = path.getFileName() + ":" + (i + 1);
+                var position = path.getFileName() + ":" + (i + 1);
                 for (var word : words(lines.get(i))) {
-                    libraries.add(Coordinates.of(word, place));
+                    libraries.add(Coordinates.of(word, position));
                 }
             }
         }
@@ -73,9 +73,9 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
     }
 
     /** Warnings about directives that have no effect. */
-    public List<String> unread() {
+    public List<String> directiveWarnings() {
         return text.lines()
-                .map(UNREAD::matcher)
+                .map(UNSUPPORTED::matcher)
                 .filter(Matcher::matches)
                 .map(comment -> path.getFileName() + ": //" + comment.group(1) + " has no effect")
                 .toList();
@@ -88,6 +88,6 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
 
     /** The source for the compiler, which then accepts public types in a file of any name. */
     SourceText source() {
-        return SourceText.alone(path, text);
+        return SourceText.singleFile(path, text);
     }
 }

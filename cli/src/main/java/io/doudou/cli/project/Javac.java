@@ -73,38 +73,38 @@ public final class Javac implements AutoCloseable {
      * after syntax errors only the syntax trees are available.
      *
      * @param resources folders of files that belong on the class path
-     * @param reading computes the result; the elements are valid only until it returns
+     * @param reader computes the result; the elements are valid only until it returns
      */
     public <T> T analyze(
             List<SourceText> sources,
             List<Path> classPath,
             List<Path> resources,
-            BiFunction<Analysis, Compilation, T> reading) {
+            BiFunction<Analysis, Compilation, T> reader) {
         // A class that lacks a method must not hide errors in others.
         var options = List.of("--should-stop=ifError=FLOW");
         var files = new MemoryFiles(disk, resources);
-        return run(sources, classPath, files, options, Javac::understand, reading);
+        return run(sources, classPath, files, options, Javac::parseAndAnalyze, reader);
     }
 
     /**
      * Parses one file without its types, so that all errors are syntax errors.
      *
-     * @param reading computes the result
+     * @param reader computes the result
      */
-    public <T> T parse(SourceText source, BiFunction<Analysis, Compilation, T> reading) {
+    public <T> T parse(SourceText source, BiFunction<Analysis, Compilation, T> reader) {
         return run(
                 List.of(source),
                 List.of(),
                 new MemoryFiles(disk, List.of()),
                 List.of("-proc:none"),
                 (task, _) -> parsed(task),
-                reading);
+                reader);
     }
 
     /** The syntax trees and types of the sources. */
     public record Analysis(JavacTask task, List<CompilationUnitTree> units) {}
 
-    private static Analysis understand(JavacTask task, Supplier<Boolean> hasErrors) {
+    private static Analysis parseAndAnalyze(JavacTask task, Supplier<Boolean> hasErrors) {
         var parsed = parsed(task);
         try {
             if (!hasErrors.get()) {
@@ -132,7 +132,7 @@ public final class Javac implements AutoCloseable {
             MemoryFiles files,
             List<String> options,
             BiFunction<JavacTask, Supplier<Boolean>, S> work,
-            BiFunction<S, Compilation, T> reading) {
+            BiFunction<S, Compilation, T> reader) {
         var messages = new DiagnosticCollector<JavaFileObject>();
         try {
             disk.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
@@ -143,11 +143,11 @@ public final class Javac implements AutoCloseable {
         task.setLocale(Locale.ROOT);
         task.setProcessors(processors());
         var done = work.apply((JavacTask) task, () -> !of(messages, files).succeeded());
-        return reading.apply(done, of(messages, files));
+        return reader.apply(done, of(messages, files));
     }
 
     private static Compilation of(DiagnosticCollector<JavaFileObject> messages, MemoryFiles files) {
-        return new Compilation(important(messages), files.classes(), files.sources());
+        return new Compilation(withoutNotes(messages), files.classes(), files.sources());
     }
 
     private static List<String> withBasics(List<String> options) {
@@ -173,7 +173,7 @@ public final class Javac implements AutoCloseable {
                 .toList();
     }
 
-    private static List<Message> important(DiagnosticCollector<JavaFileObject> messages) {
+    private static List<Message> withoutNotes(DiagnosticCollector<JavaFileObject> messages) {
         return messages.getDiagnostics().stream()
                 .filter(it -> it.getKind() != Diagnostic.Kind.NOTE)
                 .map(Message::of)

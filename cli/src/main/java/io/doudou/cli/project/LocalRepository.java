@@ -33,11 +33,11 @@ public record LocalRepository(Path folder) {
      * @param home of the user
      */
     public static LocalRepository of(Map<String, String> environment, Path home) {
-        var words =
+        var options =
                 environment.getOrDefault("MAVEN_OPTS", "")
                         + " "
                         + environment.getOrDefault("MAVEN_ARGS", "");
-        return Arrays.stream(words.split("\\s+"))
+        return Arrays.stream(options.split("\\s+"))
                 .filter(word -> word.startsWith(PROPERTY))
                 .reduce((_, last) -> last)
                 .map(word -> new LocalRepository(Path.of(word.substring(PROPERTY.length()))))

@@ -26,10 +26,10 @@ public final class Maven {
                         + " information about the errors.*|After correcting the problems.*|  mvn"
                         + " <args> -rf .*|COMPILATION ERROR :.*|-+|\\d+ errors?\\s*");
 
-    private static final Pattern ADVICE = Pattern.compile(" -> \\[Help \\d+]$");
+    private static final Pattern HELP_SUFFIX = Pattern.compile(" -> \\[Help \\d+]$");
 
     /** Maven caches a failed lookup for a day, for example one made while offline. */
-    private static final String REMEMBERED = "resolution is not reattempted until";
+    private static final String CACHED_FAILURE = "resolution is not reattempted until";
 
     private static final Pattern POSITION = Pattern.compile("(/?.+\\.java):\\[(\\d+),\\d+] (.*)");
 
@@ -87,20 +87,20 @@ public final class Maven {
     }
 
     private void run(Project project, String purpose, String... arguments) {
-        var words = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode"));
-        words.addAll(List.of(arguments));
+        var command = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode"));
+        command.addAll(List.of(arguments));
         if (!project.home().equals(project.root())) {
             // Errors in other services of the repository do not matter.
-            words.addAll(List.of("--projects", paths(project), "--also-make"));
+            command.addAll(List.of("--projects", paths(project), "--also-make"));
         }
-        words.addAll(
+        command.addAll(
                 List.of(
                         "dependency:list",
                         "-DoutputAbsoluteArtifactFilename",
                         "-DoutputFile=target/doudou/libraries".replace('/', File.separatorChar)));
-        var maven = Program.in(project.root(), words.toArray(String[]::new));
+        var maven = Program.in(project.root(), command.toArray(String[]::new));
         var outcome = run(maven);
-        if (outcome.lines().stream().anyMatch(line -> line.contains(REMEMBERED))) {
+        if (outcome.lines().stream().anyMatch(line -> line.contains(CACHED_FAILURE))) {
             outcome = run(maven.with(List.of("--update-snapshots")));
         }
         if (!outcome.succeeded()) {
@@ -125,7 +125,7 @@ public final class Maven {
 
     private static String paths(Project project) {
         return project.modules().stream()
-                .map(module -> project.shown(module.folder()))
+                .map(module -> project.relativePath(module.folder()))
                 .map(path -> path.isEmpty() ? "." : path)
                 .collect(Collectors.joining(","));
     }
@@ -162,8 +162,8 @@ public final class Maven {
     /** The failed goal and its cause, which is all that Maven prints for a missing library. */
     private static List<String> summary(List<String> errors) {
         return errors.stream()
-                .filter(line -> ADVICE.matcher(line).find())
-                .map(line -> ADVICE.matcher(line).replaceFirst(""))
+                .filter(line -> HELP_SUFFIX.matcher(line).find())
+                .map(line -> HELP_SUFFIX.matcher(line).replaceFirst(""))
                 .toList();
     }
 

@@ -29,8 +29,8 @@ import javax.tools.StandardLocation;
  */
 final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
-    private final Map<String, Written> classes = new TreeMap<>();
-    private final Map<String, Written> sources = new TreeMap<>();
+    private final Map<String, InMemoryFile> classes = new TreeMap<>();
+    private final Map<String, InMemoryFile> sources = new TreeMap<>();
 
     private final List<Path> resources;
 
@@ -51,7 +51,7 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
         return bytes(sources);
     }
 
-    private static Map<String, byte[]> bytes(Map<String, Written> files) {
+    private static Map<String, byte[]> bytes(Map<String, InMemoryFile> files) {
         var bytes = new TreeMap<String, byte[]>();
         files.forEach((path, file) -> bytes.put(path, file.content.toByteArray()));
         return bytes;
@@ -122,13 +122,13 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
                 : packageName.replace('.', '/') + "/" + relativeName;
     }
 
-    private Map<String, Written> files(JavaFileManager.Location location) {
+    private Map<String, InMemoryFile> files(JavaFileManager.Location location) {
         return location == StandardLocation.SOURCE_OUTPUT ? sources : classes;
     }
 
-    private Written write(Location location, String path, JavaFileObject.Kind kind) {
+    private InMemoryFile write(Location location, String path, JavaFileObject.Kind kind) {
         var uri = URI.create("memory:///" + location.getName() + "/" + path);
-        return new Written(uri, kind, path, files(location));
+        return new InMemoryFile(uri, kind, path, files(location));
     }
 
     private byte[] resource(String path) throws IOException {
@@ -144,12 +144,12 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
      * A file in memory: written by the compiler, and perhaps read again. If it was never written,
      * the resource of that name is read.
      */
-    private final class Written extends SimpleJavaFileObject {
+    private final class InMemoryFile extends SimpleJavaFileObject {
         private final ByteArrayOutputStream content = new ByteArrayOutputStream();
         private final String path;
-        private final Map<String, Written> files;
+        private final Map<String, InMemoryFile> files;
 
-        Written(URI uri, Kind kind, String path, Map<String, Written> files) {
+        InMemoryFile(URI uri, Kind kind, String path, Map<String, InMemoryFile> files) {
             super(uri, kind);
             this.path = path;
             this.files = files;

@@ -50,20 +50,20 @@ public record Message(
         }
     }
 
-    private String place(Path folder) {
-        return file.map(it -> Project.shown(folder, it) + ":" + line).orElse("");
+    private String position(Path folder) {
+        return file.map(it -> Project.relativePath(folder, it) + ":" + line).orElse("");
     }
 
     /** Formats the message for the terminal: file and line, text, and source excerpt. */
-    public String shown(Project project) {
-        return shown(project.root());
+    public String format(Project project) {
+        return format(project.root());
     }
 
     /** Formats the message with a file path that is relative to this folder. */
-    public String shown(Path folder) {
+    public String format(Path folder) {
         var lines = text.split("\n", 2);
-        var head = (file.isPresent() ? place(folder) + ": " : "") + lines[0];
+        var firstLine = (file.isPresent() ? position(folder) + ": " : "") + lines[0];
         var middle = excerpt.isEmpty() ? "" : "\n" + excerpt.indent(4).stripTrailing();
-        return head + middle + (lines.length > 1 ? "\n" + lines[1] : "");
+        return firstLine + middle + (lines.length > 1 ? "\n" + lines[1] : "");
     }
 }

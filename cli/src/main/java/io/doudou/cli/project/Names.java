@@ -27,14 +27,14 @@ public record Names(String project, String type, String packageName) {
         var latin = latin(folder);
         var type = camel(latin);
         if (!SourceVersion.isName(type)) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "no Java name can be made of the folder name '"
                             + folder
                             + "'; begin it with a letter from a to z, such as user-service");
         }
         var chosen = packageName.orElse(type.toLowerCase(Locale.ROOT));
         if (!SourceVersion.isName(chosen, SourceVersion.latest())) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "'" + chosen + "' cannot be a package; choose one: --package com.shop.user");
         }
         return new Names(artifact(latin), type, chosen);
@@ -57,22 +57,22 @@ public record Names(String project, String type, String packageName) {
     static String camel(String text) {
         var camel = new StringBuilder();
         var capital = true;
-        for (var sign : text.strip().toCharArray()) {
-            if (isLetter(sign)) {
-                camel.append(capital ? Character.toUpperCase(sign) : sign);
+        for (var character : text.strip().toCharArray()) {
+            if (isLetter(character)) {
+                camel.append(capital ? Character.toUpperCase(character) : character);
                 capital = false;
-            } else if (sign >= '0' && sign <= '9') {
-                camel.append(sign);
+            } else if (character >= '0' && character <= '9') {
+                camel.append(character);
                 capital = true;
             } else {
-                capital = "_ -.".indexOf(sign) >= 0;
+                capital = "_ -.".indexOf(character) >= 0;
             }
         }
         return camel.toString();
     }
 
-    private static boolean isLetter(char sign) {
-        return (sign >= 'a' && sign <= 'z') || (sign >= 'A' && sign <= 'Z');
+    private static boolean isLetter(char character) {
+        return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z');
     }
 
     /**

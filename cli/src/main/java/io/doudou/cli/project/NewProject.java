@@ -49,7 +49,7 @@ public record NewProject(
         var root = here.resolve(folder).normalize();
         var all = files.apply(Names.of(nameOf(root), packageName));
         boolean isOfRelease = Installation.addLibraries();
-        var missing = isOfRelease ? Installation.explained(all) : all;
+        var missing = isOfRelease ? Installation.withInstallHint(all) : all;
         Files.createDirectories(root);
         for (var file : missing) {
             create(root, file, terminal);

@@ -30,7 +30,7 @@ import javax.xml.parsers.ParserConfigurationException;
  * @param modules folders of the modules, relative to the file
  * @param properties names and values as written
  * @param dependencies artifact ids of all dependencies
- * @param needs the same dependencies with their coordinates and scopes
+ * @param dependencyDetails the same dependencies with their coordinates and scopes
  * @param sections names of the elements directly below the root
  * @param build names of all elements of the build section
  * @param compilerArguments additional arguments of the compiler
@@ -42,7 +42,7 @@ record Pom(
         List<String> modules,
         Map<String, String> properties,
         List<String> dependencies,
-        List<Need> needs,
+        List<Dependency> dependencyDetails,
         Set<String> sections,
         Set<String> build,
         List<String> compilerArguments) {
@@ -53,15 +53,15 @@ record Pom(
      * @param name {@code group:artifact}, followed by the text of any further elements but the
      *     scope
      */
-    record Need(String name, String scope) {
+    record Dependency(String name, String scope) {
 
-        private static Need of(Element dependency) {
+        private static Dependency of(Element dependency) {
             var name =
                     children(dependency).stream()
                             .filter(element -> !element.getTagName().equals("scope"))
                             .map(Pom::text)
                             .collect(Collectors.joining(":"));
-            return new Need(name, child(dependency, "scope").orElse("compile"));
+            return new Dependency(name, child(dependency, "scope").orElse("compile"));
         }
     }
 
@@ -103,7 +103,7 @@ record Pom(
                         .flatMap(dependency -> children(dependency, "artifactId").stream())
                         .map(Pom::text)
                         .toList(),
-                inside(project, "dependencies", "dependency").stream().map(Need::of).toList(),
+                inside(project, "dependencies", "dependency").stream().map(Dependency::of).toList(),
                 children(project).stream()
                         .map(Element::getTagName)
                         .collect(Collectors.toUnmodifiableSet()),

@@ -26,7 +26,7 @@ public record Project(Path root, List<Module> modules, Path home) {
      *
      * @throws Failure when this folder itself has no {@code pom.xml}
      */
-    public static Project around(Path folder) {
+    public static Project containing(Path folder) {
         var pom = folder.resolve("pom.xml");
         if (!Files.isRegularFile(pom)) {
             throw new Failure(
@@ -37,30 +37,30 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /**
-     * Like {@link #around}, but reduced to the {@link #service} of the folder if there are several,
-     * because each has its own database.
+     * Like {@link #containing}, but reduced to the {@link #service} of the folder if there are
+     * several, because each has its own database.
      *
      * @throws Failure when there is no project, or the folder belongs to several services
      */
     public static Project ofOneService(Path folder) {
-        var project = around(folder);
+        var project = containing(folder);
         return project.programsBelow(project.root()).size() > 1 ? project.service(folder) : project;
     }
 
     private static Path outermost(Path folder) {
-        for (var above = folder.getParent(); above != null; above = above.getParent()) {
-            if (isModuleOf(above, folder)) {
-                return outermost(above);
+        for (var parent = folder.getParent(); parent != null; parent = parent.getParent()) {
+            if (isModuleOf(parent, folder)) {
+                return outermost(parent);
             }
         }
         return folder;
     }
 
-    private static boolean isModuleOf(Path above, Path folder) {
-        var pom = above.resolve("pom.xml");
+    private static boolean isModuleOf(Path parent, Path folder) {
+        var pom = parent.resolve("pom.xml");
         return Files.isRegularFile(pom)
                 && Pom.read(pom).modules().stream()
-                        .anyMatch(name -> above.resolve(name).normalize().equals(folder));
+                        .anyMatch(name -> parent.resolve(name).normalize().equals(folder));
     }
 
     private static List<Module> modulesBelow(Path folder) {
@@ -75,21 +75,21 @@ public record Project(Path root, List<Module> modules, Path home) {
 
     private static List<Module> inOrder(List<Module> modules) {
         var ordered = new ArrayList<Module>();
-        modules.forEach(module -> placeAfterItsNeeds(module, modules, ordered, List.of()));
+        modules.forEach(module -> addAfterDependencies(module, modules, ordered, List.of()));
         return ordered;
     }
 
-    private static void placeAfterItsNeeds(
-            Module module, List<Module> all, List<Module> ordered, List<Module> needing) {
-        if (ordered.contains(module) || needing.contains(module)) {
+    private static void addAfterDependencies(
+            Module module, List<Module> all, List<Module> ordered, List<Module> dependents) {
+        if (ordered.contains(module) || dependents.contains(module)) {
             return; // Maven reports circular dependencies.
         }
-        var path = new ArrayList<>(needing);
+        var path = new ArrayList<>(dependents);
         path.add(module);
         for (var needed : module.pom().dependencies()) {
             all.stream()
                     .filter(other -> other.name().equals(needed))
-                    .forEach(other -> placeAfterItsNeeds(other, all, ordered, path));
+                    .forEach(other -> addAfterDependencies(other, all, ordered, path));
         }
         ordered.add(module);
     }
@@ -140,10 +140,10 @@ public record Project(Path root, List<Module> modules, Path home) {
             return this;
         }
         var needed = new ArrayList<Module>();
-        placeAfterItsNeeds(program, modules, needed, List.of());
+        addAfterDependencies(program, modules, needed, List.of());
         var part =
                 modules.stream()
-                        .filter(module -> needed.stream().anyMatch(it -> isAround(module, it)))
+                        .filter(module -> needed.stream().anyMatch(it -> encloses(module, it)))
                         .toList();
         return new Project(root, part, homeOf(program));
     }
@@ -155,17 +155,17 @@ public record Project(Path root, List<Module> modules, Path home) {
                 .toList();
     }
 
-    private static boolean isAround(Module module, Module other) {
+    private static boolean encloses(Module module, Module other) {
         return other.folder().startsWith(module.folder());
     }
 
     /** The outermost folder that contains this program and no other. */
     private Path homeOf(Module program) {
         var home = program.folder();
-        for (var above = home.getParent();
-                above != null && programsBelow(above).size() == 1;
-                above = above.getParent()) {
-            home = above;
+        for (var parent = home.getParent();
+                parent != null && programsBelow(parent).size() == 1;
+                parent = parent.getParent()) {
+            home = parent;
         }
         return home;
     }
@@ -196,11 +196,11 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /** A path relative to the project, as the user would write it. */
-    public String shown(Path file) {
-        return shown(root, file);
+    public String relativePath(Path file) {
+        return relativePath(root, file);
     }
 
-    static String shown(Path folder, Path file) {
+    static String relativePath(Path folder, Path file) {
         return folder.relativize(file).toString().replace('\\', '/');
     }
 }

@@ -52,7 +52,7 @@ record ReleasedLibraries(String version, Map<String, Libraries> known, List<Path
     /** The libraries of a module; empty when it has others, or versions of its own. */
     Optional<Libraries> of(Project project, Module module) {
         var poms = project.modules().stream().map(Module::pom).toList();
-        return Build.inheritsOurs(module.pom(), poms, version)
+        return Build.inheritsDoudouParent(module.pom(), poms, version)
                         && poms.stream().allMatch(ReleasedLibraries::changesNoVersion)
                 ? all(project, module)
                 : Optional.empty();
@@ -63,23 +63,23 @@ record ReleasedLibraries(String version, Map<String, Libraries> known, List<Path
         return !pom.sections().contains("dependencyManagement")
                 && !pom.sections().contains("profiles")
                 && !pom.properties().containsKey("doudou.version")
-                && (pom.modules().isEmpty() || pom.needs().isEmpty());
+                && (pom.modules().isEmpty() || pom.dependencyDetails().isEmpty());
     }
 
     private Optional<Libraries> all(Project project, Module module) {
         var entries = new LinkedHashMap<Path, Libraries.Entry>();
-        for (var need : module.pom().needs()) {
-            if (need.scope().equals("test")) {
+        for (var dependency : module.pom().dependencyDetails()) {
+            if (dependency.scope().equals("test")) {
                 continue;
             }
             var found =
-                    neighbour(project, module, need)
-                            .or(() -> Optional.ofNullable(known.get(need.name())));
+                    siblingModule(project, module, dependency)
+                            .or(() -> Optional.ofNullable(known.get(dependency.name())));
             if (found.isEmpty()) {
                 return Optional.empty();
             }
             for (var entry : found.get().entries()) {
-                entries.merge(entry.path(), entry.in(need.scope()), ReleasedLibraries::wider);
+                entries.merge(entry.path(), entry.in(dependency.scope()), ReleasedLibraries::wider);
             }
         }
         var sorted = new ArrayList<>(entries.values());
@@ -93,10 +93,11 @@ record ReleasedLibraries(String version, Map<String, Libraries> known, List<Path
     }
 
     /** A module before this one in the same project, with its libraries. */
-    private Optional<Libraries> neighbour(Project project, Module module, Pom.Need need) {
+    private Optional<Libraries> siblingModule(
+            Project project, Module module, Pom.Dependency dependency) {
         var before = project.modules().subList(0, project.modules().indexOf(module));
         return before.stream()
-                .filter(it -> need.name().endsWith(":" + it.name() + ":${project.version}"))
+                .filter(it -> dependency.name().endsWith(":" + it.name() + ":${project.version}"))
                 .findFirst()
                 .flatMap(it -> all(project, it).map(Libraries.ofClasses(it.classes())::and));
     }

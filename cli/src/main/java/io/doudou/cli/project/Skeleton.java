@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class Skeleton {
 
-    private static final Pattern PLACE = Pattern.compile("\\$\\{doudou:(\\w+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{doudou:(\\w+)}");
 
     private final Map<String, String> values;
     private final String index;
@@ -115,8 +115,9 @@ public final class Skeleton {
     }
 
     private String filled(String text) {
-        return PLACE.matcher(text)
-                .replaceAll(place -> Matcher.quoteReplacement(value(place.group(1))));
+        return PLACEHOLDER
+                .matcher(text)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(value(placeholder.group(1))));
     }
 
     private String value(String name) {

@@ -16,13 +16,13 @@ public final class SourceText extends SimpleJavaFileObject {
 
     private final Path file;
     private final String text;
-    private final boolean alone;
+    private final boolean isSingleFile;
 
-    private SourceText(Path file, String text, boolean alone) {
+    private SourceText(Path file, String text, boolean isSingleFile) {
         super(file.toUri(), Kind.SOURCE);
         this.file = file;
         this.text = text;
-        this.alone = alone;
+        this.isSingleFile = isSingleFile;
     }
 
     /** A text that is compiled in place of the file's content. */
@@ -31,7 +31,7 @@ public final class SourceText extends SimpleJavaFileObject {
     }
 
     /** The text of a program that is one file, whose public types need not have its name. */
-    static SourceText alone(Path file, String text) {
+    static SourceText singleFile(Path file, String text) {
         return new SourceText(file, text, true);
     }
 
@@ -56,7 +56,7 @@ public final class SourceText extends SimpleJavaFileObject {
 
     @Override
     public boolean isNameCompatible(String simpleName, Kind kind) {
-        return (alone && SourceVersion.isIdentifier(simpleName)) // not for module-info
+        return (isSingleFile && SourceVersion.isIdentifier(simpleName)) // not for module-info
                 || super.isNameCompatible(simpleName, kind);
     }
 

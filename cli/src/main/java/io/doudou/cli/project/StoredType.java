@@ -22,7 +22,7 @@ public record StoredType(String type) {
     private static final Pattern LAST_WORD = Pattern.compile(".*?(\\p{Lu}\\p{Ll}+)$");
 
     /** Singular words that look like a plural. */
-    private static final Pattern ONE = Pattern.compile(".*(ss|us|is)");
+    private static final Pattern SINGULAR_ENDING = Pattern.compile(".*(ss|us|is)");
 
     private static final Pattern ONE_WORD = Pattern.compile("\\p{Lu}\\p{Ll}+");
 
@@ -70,8 +70,8 @@ public record StoredType(String type) {
             return new StoredType(ANY);
         }
         var one = singular(word.group(1));
-        var isCounted = !rest.equals(service) || !one.equals(word.group(1));
-        return new StoredType(isCounted && isFree(one, service) ? one : ANY);
+        var isCountable = !rest.equals(service) || !one.equals(word.group(1));
+        return new StoredType(isCountable && isFree(one, service) ? one : ANY);
     }
 
     /**
@@ -82,7 +82,7 @@ public record StoredType(String type) {
     static StoredType chosen(String type, String service) {
         var name = Names.camel(type);
         if (!ONE_WORD.matcher(name).matches() || !isFree(name, service)) {
-            throw Failure.misused(
+            throw Failure.usageError(
                     "'"
                             + type
                             + "' is not a valid name for the stored type; choose one noun, such as"
@@ -95,10 +95,10 @@ public record StoredType(String type) {
         return !type.equals(service)
                 && !TAKEN.contains(type)
                 && !SourceVersion.isKeyword(type.toLowerCase(Locale.ROOT))
-                && !isOfJava(type);
+                && !isInJavaLang(type);
     }
 
-    private static boolean isOfJava(String type) {
+    private static boolean isInJavaLang(String type) {
         try {
             Class.forName("java.lang." + type);
             return true;
@@ -108,14 +108,15 @@ public record StoredType(String type) {
     }
 
     private static String singular(String word) {
-        if (!word.endsWith("s") || ONE.matcher(word).matches()) {
+        if (!word.endsWith("s") || SINGULAR_ENDING.matcher(word).matches()) {
             return word;
         }
         if (word.endsWith("ies") && word.length() > 4) {
             return word.substring(0, word.length() - 3) + "y";
         }
-        var isHissing = List.of("sses", "xes", "ches", "shes").stream().anyMatch(word::endsWith);
-        return word.substring(0, word.length() - (isHissing ? 2 : 1));
+        var endsInSibilant =
+                List.of("sses", "xes", "ches", "shes").stream().anyMatch(word::endsWith);
+        return word.substring(0, word.length() - (endsInSibilant ? 2 : 1));
     }
 
     /** The plural of a word. */
@@ -125,10 +126,10 @@ public record StoredType(String type) {
                 && "aeiou".indexOf(word.charAt(word.length() - 2)) < 0) {
             return word.substring(0, word.length() - 1) + "ies";
         }
-        var isHissing =
+        var endsInSibilant =
                 List.of("s", "x", "z", "ch", "sh").stream()
                         .anyMatch(word.toLowerCase(Locale.ROOT)::endsWith);
-        return word + (isHissing ? "es" : "s");
+        return word + (endsInSibilant ? "es" : "s");
     }
 
     /** The words for templates. */

@@ -10,20 +10,20 @@ import java.util.stream.Collectors;
 /**
  * A program to start. No shell interprets the command line.
  *
- * @param words the program's name, then its arguments
+ * @param command the program's name, then its arguments
  * @param folder the working directory
  * @param environment variables that are set in addition to those of this process
  */
-public record Program(List<String> words, Path folder, Map<String, String> environment) {
+public record Program(List<String> command, Path folder, Map<String, String> environment) {
 
     /** A program in a folder, with the environment of this process. */
-    public static Program in(Path folder, String... words) {
-        return new Program(List.of(words), folder, Map.of());
+    public static Program in(Path folder, String... command) {
+        return new Program(List.of(command), folder, Map.of());
     }
 
     /** The same program with more arguments. */
     public Program with(List<String> arguments) {
-        var more = new ArrayList<>(words);
+        var more = new ArrayList<>(command);
         more.addAll(arguments);
         return new Program(List.copyOf(more), folder, environment);
     }
@@ -32,12 +32,12 @@ public record Program(List<String> words, Path folder, Map<String, String> envir
     public Program with(String name, String value) {
         var more = new HashMap<>(environment);
         more.put(name, value);
-        return new Program(words, folder, Map.copyOf(more));
+        return new Program(command, folder, Map.copyOf(more));
     }
 
     /** The command line as a person would type it into the shell of this machine. */
     public String text() {
-        return words.stream().map(Program::quoted).collect(Collectors.joining(" "));
+        return command.stream().map(Program::quoted).collect(Collectors.joining(" "));
     }
 
     /** One word as a person would type it into the shell of this machine. */

@@ -38,7 +38,7 @@ public interface Shell {
      *
      * @throws MissingProgram when there is no such program
      */
-    Output ask(Program program, String input);
+    Output runWithInput(Program program, String input);
 
     /**
      * Starts a program whose output and errors go to this terminal, and whose input is a pipe. The

@@ -17,7 +17,7 @@ public final class Step implements AutoCloseable {
     private final String text;
     private final InstantSource clock;
     private final Instant began;
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
     private final Thread drawing;
     private volatile String progress = "";
     private boolean done;
@@ -29,7 +29,7 @@ public final class Step implements AutoCloseable {
         this.clock = clock;
         this.began = clock.instant();
         this.drawing = Thread.ofVirtual().unstarted(this::draw);
-        if (terminal.watched()) {
+        if (terminal.isInteractive()) {
             drawing.start();
         }
     }
@@ -56,8 +56,8 @@ public final class Step implements AutoCloseable {
     }
 
     private void endDrawing() {
-        over.countDown();
-        if (!terminal.watched()) {
+        finished.countDown();
+        if (!terminal.isInteractive()) {
             return;
         }
         try {
@@ -73,11 +73,11 @@ public final class Step implements AutoCloseable {
             do {
                 var elapsed = elapsed();
                 terminal.replace(
-                        terminal.cyan(terminal.turning(elapsed.toMillis() / 100))
+                        terminal.cyan(terminal.spinnerFrame(elapsed.toMillis() / 100))
                                 + " "
                                 + text
                                 + terminal.dim("  " + progress + " " + seconds(elapsed)));
-            } while (!over.await(100, TimeUnit.MILLISECONDS));
+            } while (!finished.await(100, TimeUnit.MILLISECONDS));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

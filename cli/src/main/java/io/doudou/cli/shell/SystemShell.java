@@ -26,11 +26,11 @@ final class SystemShell implements Shell {
 
     @Override
     public Outcome run(Program program, Consumer<String> lines) {
-        var builder = builder(program).redirectErrorStream(true).redirectInput(nothing());
-        try (var process = new Ended(builder.start())) {
-            var reader = process.it().inputReader();
+        var builder = builder(program).redirectErrorStream(true).redirectInput(nullDevice());
+        try (var process = new ProcessGuard(builder.start())) {
+            var reader = process.process().inputReader();
             var all = await(inBackground(() -> reader.lines().peek(lines).toList()));
-            return new Outcome(process.it().waitFor(), all);
+            return new Outcome(process.process().waitFor(), all);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         } catch (InterruptedException stopped) {
@@ -40,12 +40,12 @@ final class SystemShell implements Shell {
     }
 
     @Override
-    public Output ask(Program program, String input) {
-        try (var process = new Ended(builder(program).start())) {
-            var errors = inBackground(() -> text(process.it().getErrorStream()));
-            var output = inBackground(() -> text(process.it().getInputStream()));
-            Thread.ofPlatform().daemon().start(() -> write(input, process.it()));
-            return new Output(process.it().waitFor(), await(output), await(errors));
+    public Output runWithInput(Program program, String input) {
+        try (var process = new ProcessGuard(builder(program).start())) {
+            var errors = inBackground(() -> text(process.process().getErrorStream()));
+            var output = inBackground(() -> text(process.process().getInputStream()));
+            Thread.ofPlatform().daemon().start(() -> write(input, process.process()));
+            return new Output(process.process().waitFor(), await(output), await(errors));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         } catch (InterruptedException stopped) {
@@ -110,26 +110,26 @@ final class SystemShell implements Shell {
     }
 
     private ProcessBuilder builder(Program program) {
-        var words = new ArrayList<>(program.words());
-        var name = words.getFirst();
+        var command = new ArrayList<>(program.command());
+        var name = command.getFirst();
         if (!name.contains("/") && !name.contains(File.separator)) {
-            words.set(0, find(name).orElseThrow(() -> new MissingProgram(name)).toString());
+            command.set(0, find(name).orElseThrow(() -> new MissingProgram(name)).toString());
         }
-        var builder = new ProcessBuilder(words).directory(program.folder().toFile());
+        var builder = new ProcessBuilder(command).directory(program.folder().toFile());
         builder.environment().putAll(program.environment());
         return builder;
     }
 
-    private static Redirect nothing() {
+    private static Redirect nullDevice() {
         return Redirect.from(new File(SearchPath.WINDOWS ? "NUL" : "/dev/null"));
     }
 
     /** Terminates a process and its descendants when the block that started it ends. */
-    private record Ended(Process it) implements AutoCloseable {
+    private record ProcessGuard(Process process) implements AutoCloseable {
         @Override
         public void close() {
-            it.descendants().forEach(ProcessHandle::destroy);
-            it.destroy();
+            process.descendants().forEach(ProcessHandle::destroy);
+            process.destroy();
         }
     }
 }

@@ -15,23 +15,23 @@ public final class Terminal {
 
     private final PrintWriter out;
     private final PrintWriter err;
-    private final boolean watched;
+    private final boolean interactive;
     private final boolean unicode;
     private final InstantSource clock;
 
     /**
-     * @param watched whether the terminal is interactive: colours and moving progress
+     * @param interactive whether the terminal is interactive: colours and moving progress
      * @param unicode whether it can show characters outside ASCII
      */
     public Terminal(
             PrintWriter out,
             PrintWriter err,
-            boolean watched,
+            boolean interactive,
             boolean unicode,
             InstantSource clock) {
         this.out = out;
         this.err = err;
-        this.watched = watched;
+        this.interactive = interactive;
         this.unicode = unicode;
         this.clock = clock;
     }
@@ -39,15 +39,15 @@ public final class Terminal {
     /** The terminal of this process. Setting {@code NO_COLOR} turns off colours and progress. */
     public static Terminal system(Map<String, String> environment) {
         var console = Optional.ofNullable(System.console());
-        var watched =
+        var interactive =
                 console.filter(it -> it.isTerminal()).isPresent()
                         && environment.getOrDefault("NO_COLOR", "").isEmpty()
                         && !"dumb".equals(environment.get("TERM"));
         return new Terminal(
                 writer(System.out),
                 writer(System.err),
-                watched,
-                shows(System.out.charset()),
+                interactive,
+                supportsUnicode(System.out.charset()),
                 InstantSource.system());
     }
 
@@ -55,12 +55,12 @@ public final class Terminal {
         return new PrintWriter(stream, true, stream.charset());
     }
 
-    private static boolean shows(Charset charset) {
+    private static boolean supportsUnicode(Charset charset) {
         return charset.newEncoder().canEncode('\u2713');
     }
 
-    public boolean watched() {
-        return watched;
+    public boolean isInteractive() {
+        return interactive;
     }
 
     public PrintWriter out() {
@@ -84,7 +84,7 @@ public final class Terminal {
     /** Prints a warning to the error output. */
     public synchronized void warning(String text) {
         // A step's progress line may be animating at the same time.
-        err.println((watched ? "\r\033[K" : "") + styled("33", "warning: ") + text);
+        err.println((interactive ? "\r\033[K" : "") + styled("33", "warning: ") + text);
         err.flush();
     }
 
@@ -140,9 +140,9 @@ public final class Terminal {
     }
 
     /** The frame of a progress animation. */
-    String turning(long tenths) {
-        var signs = unicode ? "\u280b\u2819\u2838\u2834\u2826\u2807" : "|/-\\";
-        return String.valueOf(signs.charAt((int) (tenths % signs.length())));
+    String spinnerFrame(long tenths) {
+        var frames = unicode ? "\u280b\u2819\u2838\u2834\u2826\u2807" : "|/-\\";
+        return String.valueOf(frames.charAt((int) (tenths % frames.length())));
     }
 
     /** Replaces the current line; for interactive terminals only. */
@@ -152,6 +152,6 @@ public final class Terminal {
     }
 
     private String styled(String code, String text) {
-        return watched ? "\033[" + code + "m" + text + "\033[0m" : text;
+        return interactive ? "\033[" + code + "m" + text + "\033[0m" : text;
     }
 }

@@ -28,8 +28,8 @@ public final class CrudText {
     private final String packageName;
     private final String type;
     private final String service;
-    private final String one;
-    private final String many;
+    private final String singular;
+    private final String plural;
 
     /**
      * @param table the record of the table
@@ -40,8 +40,8 @@ public final class CrudText {
         int dot = table.record().lastIndexOf('.');
         this.packageName = table.record().substring(0, Math.max(0, dot));
         this.type = table.record().substring(dot + 1);
-        this.one = words(type);
-        this.many = StoredType.plural(one);
+        this.singular = words(type);
+        this.plural = StoredType.plural(singular);
         this.service = type + (taken.contains(type + "Service") ? "TableService" : "Service");
     }
 
@@ -235,12 +235,13 @@ public final class CrudText {
                 .replace("%Types%", StoredType.plural(type))
                 .replace("%variable%", variable)
                 .replace("%variables%", StoredType.plural(variable))
-                .replace("%one%", one)
-                .replace("%many%", many)
+                .replace("%one%", singular)
+                .replace("%many%", plural)
                 .replace(
-                        "%Many%", many.substring(0, 1).toUpperCase(Locale.ROOT) + many.substring(1))
-                .replace("%path%", many.replace(' ', '-'))
-                .replace("%code%", one.replace(' ', '.'))
+                        "%Many%",
+                        plural.substring(0, 1).toUpperCase(Locale.ROOT) + plural.substring(1))
+                .replace("%path%", plural.replace(' ', '-'))
+                .replace("%code%", singular.replace(' ', '.'))
                 .replace("%client%", client)
                 .replace("%keyPath%", keyPath)
                 .replace("%keyParameters%", parameters)

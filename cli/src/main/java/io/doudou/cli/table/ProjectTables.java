@@ -41,13 +41,13 @@ public record ProjectTables(
         if (!compilation.succeeded()) {
             throw new Failure(
                     "the project has compile errors, so its records cannot be read",
-                    compilation.errors().stream().map(error -> error.shown(project)).toList());
+                    compilation.errors().stream().map(error -> error.format(project)).toList());
         }
         return new ProjectTables(records, DatabaseAddress.of(settings, project.home()), libraries);
     }
 
     /** Throws a {@link Failure} if no record has a table. */
-    public void refuseNone() {
+    public void requireRecords() {
         if (records.isEmpty()) {
             throw new Failure(
                     "no record of the project has @Table, or it does not depend on doudou-data;"
@@ -57,11 +57,12 @@ public record ProjectTables(
 
     /** The statements that update the tables. */
     public Plan plan(Planner.Terms terms) {
-        return with(connection -> new Planner(Catalog.of(connection), terms).plan(records));
+        return withConnection(
+                connection -> new Planner(Catalog.of(connection), terms).plan(records));
     }
 
     /** Runs a task with a connection, with the JDBC driver among the project's libraries. */
-    public <T> T with(Work<T> work) {
+    public <T> T withConnection(Work<T> work) {
         try (var drivers =
                         new URLClassLoader(
                                 libraries.stream().map(ProjectTables::url).toArray(URL[]::new),

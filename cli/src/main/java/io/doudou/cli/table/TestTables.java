@@ -49,7 +49,7 @@ public record TestTables(ProjectTables records) {
     /** Whether H2 supports all their column types, which may be specific to another database. */
     public boolean fitH2() {
         try {
-            return records.with(this::create);
+            return records.withConnection(this::create);
         } catch (Failure unknownType) {
             return false;
         }

@@ -14,32 +14,32 @@ import java.util.List;
 final class ChangedFiles {
 
     /** The polling interval: short enough to feel immediate, and a poll takes microseconds. */
-    private static final long LOOK_MILLIS = 40;
+    private static final long POLL_MILLIS = 40;
 
     private final List<Path> files;
     private List<String> seen;
 
     ChangedFiles(List<Path> files) {
         this.files = List.copyOf(files);
-        this.seen = look();
+        this.seen = snapshot();
     }
 
     /**
      * Waits until files have changed since the last call and are stable again.
      *
-     * @param begun called as soon as a change is seen
+     * @param onChange called as soon as a change is seen
      * @return the changed files that exist
      */
-    List<Path> next(Runnable begun) throws InterruptedException {
+    List<Path> next(Runnable onChange) throws InterruptedException {
         var before = seen;
-        while (look().equals(before)) {
-            Thread.sleep(LOOK_MILLIS);
+        while (snapshot().equals(before)) {
+            Thread.sleep(POLL_MILLIS);
         }
-        begun.run();
+        onChange.run();
         // Editors write a file in several steps.
-        for (var now = look(); !now.equals(seen); now = look()) {
+        for (var now = snapshot(); !now.equals(seen); now = snapshot()) {
             seen = now;
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
         var changed = new ArrayList<Path>();
         for (int i = 0; i < files.size(); i++) {
@@ -50,7 +50,7 @@ final class ChangedFiles {
         return changed;
     }
 
-    private List<String> look() {
+    private List<String> snapshot() {
         return files.stream().map(ChangedFiles::state).toList();
     }
 

@@ -31,38 +31,38 @@ final class Changes implements AutoCloseable {
     /**
      * Editors write a file in several steps; it is complete when no event followed for this long.
      */
-    private static final Duration QUIET = Duration.ofMillis(25);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(25);
 
     /** Under continuous changes the project is compiled after this many events. */
     private static final int EVENTS_MAX = 1000;
 
-    private static final Duration LOOK = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final Project project;
-    private final Runnable begun;
+    private final Runnable onChange;
     private final BlockingQueue<Path> events = new LinkedBlockingQueue<>();
 
     /** Whether there was no change since {@link #next} was last called. */
     private final AtomicBoolean idle = new AtomicBoolean(true);
 
     private final DirectoryWatcher watcher;
-    private Map<Path, FileTime> settings;
+    private Map<Path, FileTime> modifiedTimes;
 
     /**
      * Starts watching.
      *
      * @param project the files to watch
-     * @param begun called, on any thread, at the first event of a change
+     * @param onChange called, on any thread, at the first event of a change
      */
-    Changes(Project project, Runnable begun) {
+    Changes(Project project, Runnable onChange) {
         this.project = project;
-        this.begun = begun;
-        this.settings = settings();
+        this.onChange = onChange;
+        this.modifiedTimes = readModifiedTimes();
         try {
             this.watcher =
                     DirectoryWatcher.builder()
                             .paths(folders(project))
-                            .listener(event -> see(event.path()))
+                            .listener(event -> onEvent(event.path()))
                             .build();
         } catch (IOException broken) {
             throw new Failure(
@@ -78,16 +78,16 @@ final class Changes implements AutoCloseable {
                 .toList();
     }
 
-    private void see(Path file) {
-        if (isMeant(file)) {
+    private void onEvent(Path file) {
+        if (isWatched(file)) {
             events.add(file);
-            begin();
+            signalChange();
         }
     }
 
-    private void begin() {
+    private void signalChange() {
         if (idle.getAndSet(false)) {
-            begun.run();
+            onChange.run();
         }
     }
 
@@ -95,12 +95,12 @@ final class Changes implements AutoCloseable {
      * Whether an event is for a source or resource, and not for a folder or an editor's temporary
      * file.
      */
-    private static boolean isMeant(Path file) {
+    private static boolean isWatched(Path file) {
         var name = String.valueOf(file.getFileName());
-        var copy = name.startsWith(".") || name.endsWith("~") || name.endsWith(".tmp");
+        var isTemporary = name.startsWith(".") || name.endsWith("~") || name.endsWith(".tmp");
         var source = name.endsWith(".java");
         var resource = file.toString().replace('\\', '/').contains("/src/main/resources/");
-        return !copy && (source || resource) && !Files.isDirectory(file);
+        return !isTemporary && (source || resource) && !Files.isDirectory(file);
     }
 
     /**
@@ -111,24 +111,24 @@ final class Changes implements AutoCloseable {
     Set<Path> next() throws InterruptedException {
         idle.set(true);
         if (!events.isEmpty()) {
-            begin();
+            signalChange();
         }
         var files = new TreeSet<Path>();
         while (files.isEmpty()) {
-            var first = events.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+            var first = events.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             if (first != null) {
                 files.add(first);
             }
-            files.addAll(changedSettings());
+            files.addAll(changedPolledFiles());
         }
-        begin();
-        addWhatFollows(files);
+        signalChange();
+        drainUntilQuiet(files);
         return files;
     }
 
-    private void addWhatFollows(Set<Path> files) throws InterruptedException {
+    private void drainUntilQuiet(Set<Path> files) throws InterruptedException {
         for (int seen = 0; seen < EVENTS_MAX; seen++) {
-            var more = events.poll(QUIET.toMillis(), TimeUnit.MILLISECONDS);
+            var more = events.poll(QUIET_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
             if (more == null) {
                 return;
             }
@@ -136,29 +136,29 @@ final class Changes implements AutoCloseable {
         }
     }
 
-    private Set<Path> changedSettings() {
-        var now = settings();
+    private Set<Path> changedPolledFiles() {
+        var now = readModifiedTimes();
         var files = new TreeSet<>(now.keySet());
-        files.addAll(settings.keySet());
-        var before = settings;
+        files.addAll(modifiedTimes.keySet());
+        var before = modifiedTimes;
         files.removeIf(file -> now.containsKey(file) && now.get(file).equals(before.get(file)));
-        settings = now;
+        modifiedTimes = now;
         return files;
     }
 
-    private Map<Path, FileTime> settings() {
+    private Map<Path, FileTime> readModifiedTimes() {
         var times = new HashMap<Path, FileTime>();
         try (Stream<Path> beside = Files.list(project.home())) {
             var poms = project.modules().stream().map(module -> module.folder().resolve("pom.xml"));
             var dotEnv = beside.filter(it -> String.valueOf(it.getFileName()).startsWith(".env"));
-            Stream.concat(poms, dotEnv).forEach(file -> time(file, times));
+            Stream.concat(poms, dotEnv).forEach(file -> putModifiedTime(file, times));
         } catch (IOException vanished) {
-            return settings; // The project's folder is being replaced: try again later.
+            return modifiedTimes; // The project's folder is being replaced: try again later.
         }
         return times;
     }
 
-    private static void time(Path file, Map<Path, FileTime> times) {
+    private static void putModifiedTime(Path file, Map<Path, FileTime> times) {
         try {
             times.put(file, Files.getLastModifiedTime(file));
         } catch (IOException vanished) {

@@ -64,11 +64,11 @@ final class LiveProcess implements AutoCloseable {
         var folder = LiveMain.class.getPackageName().replace('.', '/');
         try {
             var source = LiveMain.class.getProtectionDomain().getCodeSource();
-            var home = Path.of(source.getLocation().toURI());
-            if (Files.isDirectory(home)) {
-                FileTree.copy(home.resolve(folder), target.resolve(folder));
+            var codeSource = Path.of(source.getLocation().toURI());
+            if (Files.isDirectory(codeSource)) {
+                FileTree.copy(codeSource.resolve(folder), target.resolve(folder));
             } else {
-                try (var jar = FileSystems.newFileSystem(home)) {
+                try (var jar = FileSystems.newFileSystem(codeSource)) {
                     FileTree.copy(jar.getPath(folder), target.resolve(folder));
                 }
             }
@@ -79,7 +79,7 @@ final class LiveProcess implements AutoCloseable {
     }
 
     /** Sends a command. It is lost if the process has ended, which {@link #isAlive} shows. */
-    synchronized void tell(LiveCommand command) {
+    synchronized void send(LiveCommand command) {
         try {
             commands.write(command.line());
             commands.write('\n');
@@ -94,7 +94,7 @@ final class LiveProcess implements AutoCloseable {
     }
 
     /** Whether the process has the libraries that a service needs now. */
-    boolean fits(List<Path> needed) {
+    boolean hasJars(List<Path> needed) {
         return jars.equals(needed);
     }
 

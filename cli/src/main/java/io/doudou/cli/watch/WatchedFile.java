@@ -35,7 +35,7 @@ public final class WatchedFile implements AutoCloseable {
     private final Path work;
     private final Javac javac = new Javac();
     private Optional<LiveProcess> live = Optional.empty();
-    private boolean serves;
+    private boolean isServing;
     private int version;
 
     /**
@@ -75,9 +75,9 @@ public final class WatchedFile implements AutoCloseable {
         var first = JavaFile.read(path);
         replace(first, prepared(first));
         while (!Thread.interrupted()) {
-            var files = changes.next(() -> tell(new LiveCommand.Hold()));
+            var files = changes.next(() -> send(new LiveCommand.Hold()));
             if (files.isEmpty()) {
-                tell(new LiveCommand.Release());
+                send(new LiveCommand.Release());
                 continue;
             }
             terminal.line(terminal.dim("doudou: changed " + files.getFirst().getFileName()));
@@ -85,19 +85,19 @@ public final class WatchedFile implements AutoCloseable {
                 var file = JavaFile.read(path);
                 replace(file, prepared(file));
             } catch (Failure failure) {
-                refuse(failure.sentence(), failure.details());
+                reportFailure(failure.message(), failure.details());
             }
         }
     }
 
     /** Resolves the libraries of a file, and ensures that a process with them is running. */
     private Libraries prepared(JavaFile file) {
-        file.unread().forEach(terminal::warning);
+        file.directiveWarnings().forEach(terminal::warning);
         var needed = libraries.of(file, shell, terminal);
-        if (live.filter(it -> it.isAlive() && it.fits(needed.toRun())).isEmpty()) {
+        if (live.filter(it -> it.isAlive() && it.hasJars(needed.toRun())).isEmpty()) {
             live.ifPresent(LiveProcess::close);
             live = Optional.of(LiveProcess.start(folder, needed.toRun(), work, start));
-            serves = false;
+            isServing = false;
         }
         return needed;
     }
@@ -105,13 +105,13 @@ public final class WatchedFile implements AutoCloseable {
     private void replace(JavaFile file, Libraries needed) {
         var compiled = CompiledFile.of(file, needed.toCompile(), javac);
         if (!compiled.compilation().succeeded()) {
-            refuse("it does not compile", compiled.errors(folder));
+            reportFailure("it does not compile", compiled.errors(folder));
             return;
         }
         try {
             load(compiled, compiled.mainClass());
         } catch (Failure incomplete) {
-            refuse(incomplete.sentence(), incomplete.details());
+            reportFailure(incomplete.message(), incomplete.details());
         }
     }
 
@@ -124,21 +124,21 @@ public final class WatchedFile implements AutoCloseable {
         } catch (IOException broken) {
             throw new Failure("cannot write into " + target + ": " + broken.getMessage(), broken);
         }
-        tell(new LiveCommand.Load(main, List.of(target.toString())));
-        serves = true;
+        send(new LiveCommand.Load(main, List.of(target.toString())));
+        isServing = true;
     }
 
     /** Prints the errors; the previous version keeps running. */
-    private void refuse(String sentence, List<String> details) {
+    private void reportFailure(String message, List<String> details) {
         details.forEach(terminal::detail);
-        var rest = serves ? "the previous code stays live" : "waiting for a change";
-        terminal.failure(sentence + "; " + rest);
-        tell(new LiveCommand.Problem(sentence + "\n" + String.join("\n", details)));
-        tell(new LiveCommand.Release());
+        var rest = isServing ? "the previous code stays live" : "waiting for a change";
+        terminal.failure(message + "; " + rest);
+        send(new LiveCommand.Problem(message + "\n" + String.join("\n", details)));
+        send(new LiveCommand.Release());
     }
 
-    private void tell(LiveCommand command) {
-        live.ifPresent(it -> it.tell(command));
+    private void send(LiveCommand command) {
+        live.ifPresent(it -> it.send(command));
     }
 
     /** Stops the service gracefully. */

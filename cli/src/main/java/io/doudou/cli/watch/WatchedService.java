@@ -59,7 +59,7 @@ public final class WatchedService implements AutoCloseable {
     }
 
     private Changes changes() {
-        return new Changes(project, () -> tell(new LiveCommand.Hold()));
+        return new Changes(project, () -> send(new LiveCommand.Hold()));
     }
 
     /** Starts the service, and updates it until the thread is interrupted. */
@@ -74,33 +74,33 @@ public final class WatchedService implements AutoCloseable {
         while (!Thread.interrupted()) {
             var files = changes.next();
             try {
-                follow(files);
+                rebuild(files);
             } catch (Failure failure) {
-                terminal.failure(failure.sentence());
+                terminal.failure(failure.message());
                 failure.details().forEach(terminal::detail);
-                tell(new LiveCommand.Problem(failure.sentence()));
-                tell(new LiveCommand.Release());
+                send(new LiveCommand.Problem(failure.message()));
+                send(new LiveCommand.Release());
             }
         }
     }
 
-    private void follow(Set<Path> files) {
+    private void rebuild(Set<Path> files) {
         var names = files.stream().map(file -> file.getFileName().toString()).distinct().toList();
-        terminal.line(terminal.dim("doudou: changed " + shown(names)));
+        terminal.line(terminal.dim("doudou: changed " + summarize(names)));
         if (names.contains("pom.xml")) {
             readProjectAgain();
         }
         compileAndLoad();
     }
 
-    private static String shown(List<String> names) {
+    private static String summarize(List<String> names) {
         return names.size() <= 3
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
     }
 
     private void readProjectAgain() {
-        project = Project.around(project.home()).service(project.home());
+        project = Project.containing(project.home()).service(project.home());
         libraries = new Maven(shell).libraries(project, terminal);
         changes.close();
         changes = changes();
@@ -117,8 +117,8 @@ public final class WatchedService implements AutoCloseable {
                 live.isPresent()
                         ? "it does not compile; the previous code stays live"
                         : "it does not compile; waiting for a change");
-        tell(new LiveCommand.Problem(String.join("\n", errors)));
-        tell(new LiveCommand.Release());
+        send(new LiveCommand.Problem(String.join("\n", errors)));
+        send(new LiveCommand.Release());
     }
 
     private List<String> compile() {
@@ -134,17 +134,17 @@ public final class WatchedService implements AutoCloseable {
             Build.withMaven(project, new Maven(shell));
             return List.of();
         } catch (Failure failure) {
-            return failure.details().isEmpty() ? List.of(failure.sentence()) : failure.details();
+            return failure.details().isEmpty() ? List.of(failure.message()) : failure.details();
         }
     }
 
     private void load() {
         var service = Service.of(project, libraries);
-        if (live.filter(it -> it.isAlive() && it.fits(service.jars())).isEmpty()) {
+        if (live.filter(it -> it.isAlive() && it.hasJars(service.jars())).isEmpty()) {
             live.ifPresent(LiveProcess::close);
             live = Optional.of(started(service));
         }
-        tell(new LiveCommand.Load(service.mainClass(), copied(service)));
+        send(new LiveCommand.Load(service.mainClass(), copied(service)));
     }
 
     private LiveProcess started(Service service) {
@@ -155,8 +155,8 @@ public final class WatchedService implements AutoCloseable {
                 program -> shell.start(program.with(arguments)));
     }
 
-    private void tell(LiveCommand command) {
-        live.ifPresent(it -> it.tell(command));
+    private void send(LiveCommand command) {
+        live.ifPresent(it -> it.send(command));
     }
 
     private Path work() {

@@ -34,7 +34,7 @@ final class ControlPlane implements AutoCloseable {
     private static final RequiredTool ETCD = new RequiredTool("etcd", "dev/kubernetes");
     private static final RequiredTool KUBECTL = RequiredTool.conda("kubectl");
 
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final int KEY_BITS = 2048;
 
     private static final String CONFIGURATION =
@@ -98,10 +98,10 @@ final class ControlPlane implements AutoCloseable {
 
     /** Prints directly to the console, because the test runner captures {@code System.out}. */
     private static TestAbortedException notRun(RequiredTool missing) {
-        var sentence =
+        var message =
                 "the tests with a real API server of Kubernetes were not run, because %s is"
                         + " missing; %s installs it and runs them";
-        var text = sentence.formatted(missing.program(), missing.install());
+        var text = message.formatted(missing.program(), missing.install());
         new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)
                 .println("Skipped: " + text);
         return new TestAbortedException(text);
@@ -168,14 +168,14 @@ final class ControlPlane implements AutoCloseable {
 
     /** Kills the API server; etcd and the controllers keep running. */
     void killServer() {
-        end(server);
+        kill(server);
     }
 
     /** Starts the API server with its previous state. */
     void startServer() {
         server = start("apiserver", serverCommand());
         var ticker = Ticker.system();
-        for (long end = ticker.nanos() + READY.toNanos(); !isReady(); ) {
+        for (long end = ticker.nanos() + READY_TIMEOUT.toNanos(); !isReady(); ) {
             if (ticker.nanos() - end > 0 || !server.isAlive()) {
                 throw new IllegalStateException("the API server did not start\n" + log());
             }
@@ -184,7 +184,7 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private boolean isReady() {
-        return ask("get", "--raw=/readyz").status() == 0;
+        return runKubectl("get", "--raw=/readyz").status() == 0;
     }
 
     private String log() {
@@ -222,22 +222,23 @@ final class ControlPlane implements AutoCloseable {
     }
 
     /** Runs kubectl as the administrator and returns its output; throws if it fails. */
-    String kubectl(String... words) {
-        var answer = ask(words);
-        if (answer.status() != 0) {
-            throw new AssertionError("kubectl " + String.join(" ", words) + "\n" + answer.text());
+    String kubectl(String... arguments) {
+        var result = runKubectl(arguments);
+        if (result.status() != 0) {
+            throw new AssertionError(
+                    "kubectl " + String.join(" ", arguments) + "\n" + result.text());
         }
-        return answer.text().strip();
+        return result.text().strip();
     }
 
     /** The result of a command: its error output after a failure, else its output. */
-    private record Answer(int status, String text) {}
+    private record KubectlResult(int status, String text) {}
 
     /** Uses only this cluster's configuration, so that kubectl reaches no other. */
-    private Answer ask(String... words) {
+    private KubectlResult runKubectl(String... arguments) {
         var errors = folder.resolve("kubectl.log");
         var command = new ArrayList<>(List.of(kubectl));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectError(errors.toFile());
         builder.environment().put("KUBECONFIG", folder.resolve("config").toString());
         builder.environment().put("HOME", folder.toString());
@@ -245,7 +246,8 @@ final class ControlPlane implements AutoCloseable {
             var process = builder.start();
             var output = new String(process.getInputStream().readAllBytes(), UTF_8);
             int status = process.waitFor();
-            return new Answer(status, status == 0 ? output : output + Files.readString(errors));
+            return new KubectlResult(
+                    status, status == 0 ? output : output + Files.readString(errors));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {
@@ -270,13 +272,13 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    private static void end(Process process) {
+    private static void kill(Process process) {
         process.destroyForcibly();
         process.onExit().join();
     }
 
     @Override
     public void close() {
-        Stream.of(controllers, server, etcd).forEach(ControlPlane::end);
+        Stream.of(controllers, server, etcd).forEach(ControlPlane::kill);
     }
 }

@@ -61,8 +61,8 @@ class ControlPlaneTest {
     void theFilesOfNewProjectsAreAcceptedWithoutWarnings(boolean hasDatabase) throws IOException {
         for (var each : Manifests.write(project(hasDatabase), SERVICE, IMAGE)) {
             var file = "--filename=" + each.file();
-            var said = cluster.kubectl("apply", "--dry-run=server", "--warnings-as-errors", file);
-            assertThat(said).contains("service/usersvc created (server dry run)");
+            var output = cluster.kubectl("apply", "--dry-run=server", "--warnings-as-errors", file);
+            assertThat(output).contains("service/usersvc created (server dry run)");
         }
     }
 
@@ -90,14 +90,14 @@ class ControlPlaneTest {
         var pods = deploy("shop");
         try (var registry = registry("shop");
                 var watch = registry.watch(SERVICE)) {
-            until(watch, pods);
+            awaitNodes(watch, pods);
             var address = registry.lookup(SERVICE).getFirst().nodes().getFirst().address();
             assertThat(address).isEqualTo("http://10.1.0.1:6060");
 
             cluster.kubectl("-n", "shop", "delete", "pod", pods.getFirst(), "--wait=false");
             seen(watch, services -> suspects(services).equals(pods.subList(0, 1)));
-            end("shop", pods.getFirst());
-            until(watch, pods.subList(1, 3));
+            deletePod("shop", pods.getFirst());
+            awaitNodes(watch, pods.subList(1, 3));
         }
     }
 
@@ -106,13 +106,13 @@ class ControlPlaneTest {
         var pods = deploy("restart");
         try (var registry = registry("restart");
                 var watch = registry.watch(SERVICE)) {
-            until(watch, pods);
+            awaitNodes(watch, pods);
             cluster.killServer();
             assertThat(ids(registry.lookup(SERVICE))).isEqualTo(pods);
 
             cluster.startServer();
-            end("restart", pods.getFirst());
-            until(watch, pods.subList(1, 3));
+            deletePod("restart", pods.getFirst());
+            awaitNodes(watch, pods.subList(1, 3));
         }
     }
 
@@ -142,7 +142,7 @@ class ControlPlaneTest {
         return List.of(cluster.kubectl("-n", namespace, "get", "pods", "-o", names).split(" "));
     }
 
-    private static void end(String namespace, String pod) {
+    private static void deletePod(String namespace, String pod) {
         cluster.kubectl("-n", namespace, "delete", "pod", pod, "--force", "--grace-period=0");
     }
 
@@ -161,7 +161,7 @@ class ControlPlaneTest {
     }
 
     /** Reads until the service has just these nodes. */
-    private static void until(Watch watch, List<String> ids) throws InterruptedException {
+    private static void awaitNodes(Watch watch, List<String> ids) throws InterruptedException {
         seen(watch, services -> ids(services).equals(ids));
     }
 

@@ -85,7 +85,7 @@ class ManifestsTest {
 
     /** Compares with the golden StatefulSet, whose pods other tests run. */
     @Test
-    void theFileOfAClusterIsAsItWasRead() throws IOException {
+    void theStatefulSetMatchesTheGoldenFile() throws IOException {
         Files.writeString(folder.resolve(".env"), "GDD_SERVICE_NAME=hellosvc\n");
         Manifests.write(folder, "hellosvc", "registry.example/hellosvc:v1");
         var written = Files.readString(Manifests.statefulSet(folder, "hellosvc"));

@@ -23,7 +23,7 @@ class BuildTest {
     @Test
     void aBuildThatBreaksOffIsRepeated() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "<project />");
-        var project = Project.around(folder);
+        var project = Project.containing(folder);
         var sources = Files.createDirectories(project.modules().getFirst().sources());
         var source = Files.writeString(sources.resolve("A.java"), "// \u00fc\n", ISO_8859_1);
         backdate();

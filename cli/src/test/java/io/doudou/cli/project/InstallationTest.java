@@ -57,7 +57,7 @@ class InstallationTest {
 
     @Test
     void aNewProjectNamesNoFolderOfThisMachine() {
-        assertThat(Installation.explained(skeleton()))
+        assertThat(Installation.withInstallHint(skeleton()))
                 .noneMatch(file -> file.content().contains("file:"))
                 .filteredOn(file -> file.content().contains("run its install"))
                 .extracting(Skeleton.File::path)
@@ -65,7 +65,7 @@ class InstallationTest {
     }
 
     @Test
-    void mavenFindsTheLibrariesOfTheReleaseAmongAllOthers() throws IOException {
+    void releaseLibrariesAreCopiedToTheLocalRepository() throws IOException {
         var name = "io/doudou/doudou-core/1.0/doudou-core-1.0.jar";
         FileTree.write(home.resolve("repository").resolve(name), "new");
         var maven = folder.resolve("maven");
@@ -74,8 +74,8 @@ class InstallationTest {
         Files.writeString(
                 old.resolveSibling("_remote.repositories"), "doudou-core-1.0.jar>doudou=");
 
-        var words = Map.of("MAVEN_OPTS", "-Xmx1g -Dmaven.repo.local=" + maven);
-        LocalRepository.of(words, folder).add(installed);
+        var environment = Map.of("MAVEN_OPTS", "-Xmx1g -Dmaven.repo.local=" + maven);
+        LocalRepository.of(environment, folder).add(installed);
 
         assertThat(old).hasContent("new");
         assertThat(old.resolveSibling("_remote.repositories")).doesNotExist();
@@ -168,6 +168,6 @@ class InstallationTest {
                         root.resolve(file.path()), file.content().replace(text, replacement));
             }
         }
-        return Project.around(root);
+        return Project.containing(root);
     }
 }

@@ -42,7 +42,7 @@ class SystemShellTest {
     void anInterruptEndsTheWaitForAProgramThatDoesNotReadItsInput() {
         Thread.currentThread().interrupt();
 
-        var output = Shell.system().ask(SLOW, "x".repeat(1 << 20));
+        var output = Shell.system().runWithInput(SLOW, "x".repeat(1 << 20));
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(output).isEqualTo(new Output(1, "", "interrupted"));

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** A growing byte buffer that can insert the length of a message after its content was written. */
 final class ByteOutput {
 
-    private static final int FIRST_BYTES = 256;
+    private static final int INITIAL_BYTES = 256;
 
     /** The bytes of the longest varint of 64 bits; tags and lengths need fewer. */
     private static final int VARINT_BYTES_MAX = 10;
@@ -16,7 +16,7 @@ final class ByteOutput {
 
     private static final int ASCII_MAX = 0x7F;
 
-    private byte[] bytes = new byte[FIRST_BYTES];
+    private byte[] bytes = new byte[INITIAL_BYTES];
     private int end;
 
     int length() {
@@ -24,7 +24,7 @@ final class ByteOutput {
     }
 
     /** Truncates the buffer to this length. */
-    void cut(int length) {
+    void truncate(int length) {
         end = length;
     }
 
@@ -34,11 +34,11 @@ final class ByteOutput {
     }
 
     /** The field number in the tag at a position. */
-    int fieldAt(int place) {
+    int fieldAt(int position) {
         long tag = 0;
         for (int i = 0, shift = 0; ; i++, shift += 7) {
-            tag |= (bytes[place + i] & 0x7FL) << shift;
-            if (bytes[place + i] >= 0) {
+            tag |= (bytes[position + i] & 0x7FL) << shift;
+            if (bytes[position + i] >= 0) {
                 return (int) (tag >>> 3);
             }
         }
@@ -159,7 +159,7 @@ final class ByteOutput {
     }
 
     private void utf8Text(String text) {
-        if (!isWhole(text)) {
+        if (!isWellFormed(text)) {
             throw new FallbackToJson();
         }
         var utf8 = utf8(text);
@@ -168,7 +168,7 @@ final class ByteOutput {
     }
 
     /** Whether the string has no unpaired surrogates. */
-    private static boolean isWhole(String text) {
+    private static boolean isWellFormed(String text) {
         int i = 0;
         while (i < text.length()) {
             int each = text.codePointAt(i);
@@ -194,19 +194,19 @@ final class ByteOutput {
     }
 
     /** Writes the length of all that follows the position; inserts bytes if necessary. */
-    void endLength(int place) {
-        int length = end - place - 1;
+    void endLength(int position) {
+        int length = end - position - 1;
         if (length <= ONE_BYTE_MAX) {
-            bytes[place] = (byte) length;
+            bytes[position] = (byte) length;
             return;
         }
         int more = 0;
         for (int rest = length >>> 7; rest != 0; rest >>>= 7) {
             more++;
         }
-        insert(place + 1, more);
+        insert(position + 1, more);
         for (int i = 0; i <= more; i++) {
-            set(place + i, ((length >>> (7 * i)) & 0x7F) | (i < more ? 0x80 : 0));
+            set(position + i, ((length >>> (7 * i)) & 0x7F) | (i < more ? 0x80 : 0));
         }
     }
 
@@ -216,16 +216,16 @@ final class ByteOutput {
     }
 
     /** Inserts space at a position, by moving the bytes after it. */
-    void insert(int place, int count) {
+    void insert(int position, int count) {
         if (count > 0) {
             ensure(count);
-            System.arraycopy(bytes, place, bytes, place + count, end - place);
+            System.arraycopy(bytes, position, bytes, position + count, end - position);
             end += count;
         }
     }
 
-    void set(int place, int value) {
-        bytes[place] = (byte) value;
+    void set(int position, int value) {
+        bytes[position] = (byte) value;
     }
 
     private void ensure(int count) {

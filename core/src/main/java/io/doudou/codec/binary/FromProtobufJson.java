@@ -37,7 +37,7 @@ final class FromProtobufJson {
     private static final Pattern SECONDS = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,9})?s");
     private static final BigInteger UNSIGNED_MAX = BigInteger.TWO.pow(Long.SIZE);
 
-    private static final byte[] NOTHING = {'{', '}'};
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
     private static final int NANO_DIGITS = 9;
 
     /** The largest distance of a protobuf time from 1970, in seconds. */
@@ -65,7 +65,7 @@ final class FromProtobufJson {
                     (out, read) ->
                             JsonInput.read(
                                     read, in -> new FromProtobufJson(in, out, max).document(shape)),
-                    message.length == 0 ? NOTHING : message);
+                    message.length == 0 ? EMPTY_OBJECT : message);
         } catch (IllegalArgumentException noJson) {
             return message;
         }
@@ -85,7 +85,7 @@ final class FromProtobufJson {
         }
         switch (shape.form()) {
             case DURATION -> duration();
-            case VALUE -> alone(shape.fields().getFirst());
+            case VALUE -> bareValue(shape.fields().getFirst());
             case RECORD, CHOICE, ONEOF, TIMESTAMP -> copy();
         }
     }
@@ -96,8 +96,8 @@ final class FromProtobufJson {
             case CHOICE -> choice(shape, first);
             case ONEOF -> oneof(shape, first);
             case VALUE -> wrapped(shape.fields().getFirst(), first);
-            case TIMESTAMP -> out.value(Instant.EPOCH.plus(length(first)).toString());
-            case DURATION -> out.value(length(first).toString());
+            case TIMESTAMP -> out.value(Instant.EPOCH.plus(readDuration(first)).toString());
+            case DURATION -> out.value(readDuration(first).toString());
         }
         if (out.length() > jsonBytesMax) {
             throw new Malformed("the message has more absent values than its size allows");
@@ -115,18 +115,18 @@ final class FromProtobufJson {
         var seen = new boolean[shape.fields().size()];
         for (var name = first; name != null; name = in.nextFieldName()) {
             in.nextToken();
-            var place = names.find(name);
-            if (place == null) {
+            var member = names.find(name);
+            if (member == null) {
                 out.name(name);
                 copy();
-            } else if (place.chosen() == null) {
-                member(shape.fields().get(place.index()));
-                seen[place.index()] = true;
+            } else if (member.chosen() == null) {
+                member(shape.fields().get(member.index()));
+                seen[member.index()] = true;
             } else if (in.currentToken() != JsonToken.VALUE_NULL) {
-                var oneof = shape.fields().get(place.index());
+                var oneof = shape.fields().get(member.index());
                 out.name(oneof.name());
-                chosen(oneof.message(), place.chosen());
-                seen[place.index()] = true;
+                chosen(oneof.message(), member.chosen());
+                seen[member.index()] = true;
             }
         }
         for (int i = 0; i < seen.length; i++) {
@@ -236,9 +236,9 @@ final class FromProtobufJson {
 
     /** Writes an unsigned integer as a {@code long}, negative if too large, as Google does. */
     private void unsigned(String number) {
-        var isWhole =
+        var isInteger =
                 number.length() <= LONG_CHARS_MAX && number.chars().allMatch(Character::isDigit);
-        if (isWhole && new BigInteger(number).compareTo(UNSIGNED_MAX) < 0) {
+        if (isInteger && new BigInteger(number).compareTo(UNSIGNED_MAX) < 0) {
             out.value(new BigInteger(number).longValue());
         } else {
             raw(number);
@@ -292,12 +292,12 @@ final class FromProtobufJson {
                 members(field.message(), in.nextFieldName());
             }
         } else {
-            var place = first == null ? null : JsonNames.of(shape).find(first);
-            if (place == null) {
+            var member = first == null ? null : JsonNames.of(shape).find(first);
+            if (member == null) {
                 rest(first);
             } else {
                 in.nextToken();
-                chosenRecord(shape, shape.fields().get(place.index()));
+                chosenRecord(shape, shape.fields().get(member.index()));
             }
         }
         out.endObject();
@@ -322,14 +322,14 @@ final class FromProtobufJson {
             discriminated(shape, named(shape));
             return;
         }
-        var place = first == null ? null : JsonNames.of(shape).find(first);
-        if (place == null) {
+        var member = first == null ? null : JsonNames.of(shape).find(first);
+        if (member == null) {
             out.beginObject();
             rest(first);
             out.endObject();
         } else {
             in.nextToken();
-            chosen(shape, shape.fields().get(place.index()));
+            chosen(shape, shape.fields().get(member.index()));
             skipRest();
         }
     }
@@ -368,7 +368,7 @@ final class FromProtobufJson {
     }
 
     /** Converts a value that is bare here, but has a wrapper message in protobuf. */
-    private void alone(FieldShape field) throws IOException {
+    private void bareValue(FieldShape field) throws IOException {
         if (field.isRepeated() && in.currentToken() == JsonToken.VALUE_STRING) {
             fieldMask(in.getText());
         } else {
@@ -442,7 +442,7 @@ final class FromProtobufJson {
     }
 
     /** Reads a duration from the members of its struct in Go. */
-    private Duration length(@Nullable String first) throws IOException {
+    private Duration readDuration(@Nullable String first) throws IOException {
         long seconds = 0;
         long nanos = 0;
         for (var name = first; name != null; name = in.nextFieldName()) {

@@ -116,7 +116,7 @@ final class JsonInput {
     }
 
     /** Reads an integer, also in quotation marks, as browsers need for 64 bits. */
-    static long whole(JsonParser in) throws IOException {
+    static long integer(JsonParser in) throws IOException {
         if (in.currentToken() == JsonToken.VALUE_STRING) {
             return Long.parseLong(in.getText());
         }

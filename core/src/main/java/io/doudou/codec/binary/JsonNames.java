@@ -15,8 +15,8 @@ import java.util.Map;
  */
 final class JsonNames {
 
-    private final Map<String, Place> exact = new HashMap<>();
-    private final Map<String, Place> loose = new HashMap<>();
+    private final Map<String, FieldRef> exact = new HashMap<>();
+    private final Map<String, FieldRef> loose = new HashMap<>();
 
     /**
      * The field to which a value belongs.
@@ -25,17 +25,17 @@ final class JsonNames {
      * @param chosen the chosen field if that is a {@code oneof}, whose fields are members of the
      *     outer message; else null
      */
-    record Place(int index, @Nullable FieldShape chosen) {}
+    record FieldRef(int index, @Nullable FieldShape chosen) {}
 
     private JsonNames(MessageShape message) {
         var fields = message.fields();
         for (int i = 0; i < fields.size(); i++) {
-            put(fields.get(i).name(), new Place(i, null));
+            put(fields.get(i).name(), new FieldRef(i, null));
         }
         for (int i = 0; i < fields.size(); i++) {
             if (fields.get(i).isOneof()) {
                 for (var chosen : fields.get(i).message().fields()) {
-                    put(chosen.name(), new Place(i, chosen));
+                    put(chosen.name(), new FieldRef(i, chosen));
                 }
             }
         }
@@ -45,15 +45,15 @@ final class JsonNames {
         return message.derived(JsonNames.class, JsonNames::new);
     }
 
-    private void put(String name, Place place) {
-        exact.putIfAbsent(name, place);
-        loose.putIfAbsent(loosely(name), place);
+    private void put(String name, FieldRef ref) {
+        exact.putIfAbsent(name, ref);
+        loose.putIfAbsent(loosely(name), ref);
     }
 
     /** The field with this name; null when there is none. */
-    @Nullable Place find(String name) {
-        var place = exact.get(name);
-        return place != null ? place : loose.get(loosely(name));
+    @Nullable FieldRef find(String name) {
+        var ref = exact.get(name);
+        return ref != null ? ref : loose.get(loosely(name));
     }
 
     private static String loosely(String name) {

@@ -50,13 +50,13 @@ final class MessagePackReader {
     /** The JSON of a message; an empty one stands for an object without members. */
     static byte[] json(MessageShape shape, byte[] message) {
         var bytes = message.length == 0 ? new byte[] {(byte) 0x80} : message;
-        return JsonWriter.write((out, in) -> new MessagePackReader(in, out).whole(shape), bytes);
+        return JsonWriter.write((out, in) -> new MessagePackReader(in, out).root(shape), bytes);
     }
 
-    private void whole(MessageShape shape) {
+    private void root(MessageShape shape) {
         message(shape);
         if (at < in.length) {
-            throw broken("has trailing data");
+            throw malformed("has trailing data");
         }
     }
 
@@ -66,7 +66,7 @@ final class MessagePackReader {
             case CHOICE -> record(chosen(shape), shape.discriminator());
             case VALUE -> field(shape.fields().getFirst());
             case ONEOF -> oneof(shape);
-            case TIMESTAMP, DURATION -> other();
+            case TIMESTAMP, DURATION -> anyValue();
         }
     }
 
@@ -97,7 +97,7 @@ final class MessagePackReader {
      */
     private void record(@Nullable MessageShape shape, String discriminator) {
         if (!isMap(peek())) {
-            other();
+            anyValue();
             return;
         }
         nest();
@@ -116,7 +116,7 @@ final class MessagePackReader {
             field(field);
         } else if (!discriminator.isEmpty() && name.equals(discriminator)) {
             out.name(name);
-            other();
+            anyValue();
         } else {
             skip();
         }
@@ -157,7 +157,7 @@ final class MessagePackReader {
 
     private void many(FieldShape field) {
         if (!isList(peek())) {
-            other();
+            anyValue();
             return;
         }
         nest();
@@ -171,7 +171,7 @@ final class MessagePackReader {
 
     private void map(FieldShape field) {
         if (!isMap(peek())) {
-            other();
+            anyValue();
             return;
         }
         nest();
@@ -190,10 +190,10 @@ final class MessagePackReader {
         } else if (field.kind() == FieldKind.DECIMAL && isText(peek())) {
             decimal();
         } else {
-            other();
+            anyValue();
         }
         if (out.length() > jsonBytesMax) {
-            throw broken("expands to more than " + jsonBytesMax + " bytes of JSON");
+            throw malformed("expands to more than " + jsonBytesMax + " bytes of JSON");
         }
     }
 
@@ -208,7 +208,7 @@ final class MessagePackReader {
     }
 
     /** Converts a value by its own type; lists and objects, which are wrong here, become empty. */
-    private void other() {
+    private void anyValue() {
         int kind = peek();
         if (isText(kind)) {
             text(length());
@@ -245,7 +245,7 @@ final class MessagePackReader {
     }
 
     private Instant time(int kind) {
-        forward(kind == TIME_96 ? 3 : 2);
+        advance(kind == TIME_96 ? 3 : 2);
         long nanos = 0;
         long seconds;
         if (kind == TIME_96) {
@@ -259,7 +259,7 @@ final class MessagePackReader {
         if (nanos >= NANOS_PER_SECOND
                 || seconds < Instant.MIN.getEpochSecond()
                 || seconds > Instant.MAX.getEpochSecond()) {
-            throw broken("has a time that does not exist");
+            throw malformed("has a time that does not exist");
         }
         return Instant.ofEpochSecond(seconds, nanos);
     }
@@ -279,7 +279,7 @@ final class MessagePackReader {
             case 0xD3 -> out.value(unsigned(Long.BYTES));
             default -> {
                 if (kind >= 0x80 && kind < 0xE0) {
-                    throw broken("has a value of type " + Integer.toHexString(kind));
+                    throw malformed("has a value of type " + Integer.toHexString(kind));
                 }
                 out.value((long) (byte) kind);
             }
@@ -306,7 +306,7 @@ final class MessagePackReader {
 
     private void checkFinite(double value) {
         if (!Double.isFinite(value)) {
-            throw broken("has " + value + " where a number must be");
+            throw malformed("has " + value + " where a number must be");
         }
     }
 
@@ -314,14 +314,14 @@ final class MessagePackReader {
         try {
             out.text(in, at, at + length);
         } catch (IllegalArgumentException noText) {
-            throw broken("has a text that is not UTF-8");
+            throw malformed("has a text that is not UTF-8");
         }
         at += length;
     }
 
     private String key() {
         if (!isText(peek())) {
-            throw broken("has a name that is not a string");
+            throw malformed("has a name that is not a string");
         }
         return string();
     }
@@ -333,7 +333,7 @@ final class MessagePackReader {
             at += length;
             return text;
         } catch (IllegalArgumentException noText) {
-            throw broken("has a name that is not UTF-8");
+            throw malformed("has a name that is not UTF-8");
         }
     }
 
@@ -346,21 +346,21 @@ final class MessagePackReader {
             } else if (isList(kind)) {
                 left += count();
             } else if (isText(kind) || isBytes(kind)) {
-                forward(length());
+                advance(length());
             } else {
                 at++;
-                forward(tail(kind));
+                advance(payloadBytes(kind));
             }
             if (left - 1 > in.length - at) {
-                throw broken("is cut off");
+                throw malformed("is cut off");
             }
         }
     }
 
     /** How many bytes follow the first one of a value. */
-    private long tail(int kind) {
+    private long payloadBytes(int kind) {
         return switch (kind) {
-            case NEVER_USED -> throw broken("has a value of type c1");
+            case NEVER_USED -> throw malformed("has a value of type c1");
             case 0xC7, 0xC8, 0xC9 -> unsigned(1 << (kind - 0xC7)) + 1;
             case 0xCA -> Integer.BYTES;
             case 0xCB -> Long.BYTES;
@@ -407,21 +407,21 @@ final class MessagePackReader {
                     default -> kind & 0x1F;
                 };
         if (length > in.length - at) {
-            throw broken("is cut off");
+            throw malformed("is cut off");
         }
         return (int) length;
     }
 
     private int peek() {
         if (at >= in.length) {
-            throw broken("is cut off");
+            throw malformed("is cut off");
         }
         return in[at] & 0xFF;
     }
 
     private long unsigned(int bytes) {
         int from = at;
-        forward(bytes);
+        advance(bytes);
         long value = 0;
         for (int i = 0; i < bytes; i++) {
             value = (value << Byte.SIZE) | (in[from + i] & 0xFF);
@@ -429,20 +429,20 @@ final class MessagePackReader {
         return value;
     }
 
-    private void forward(long count) {
+    private void advance(long count) {
         if (count > in.length - at) {
-            throw broken("is cut off");
+            throw malformed("is cut off");
         }
         at += (int) count;
     }
 
     private void nest() {
         if (++depth > JsonReader.DEPTH_MAX) {
-            throw broken("is nested deeper than " + JsonReader.DEPTH_MAX);
+            throw malformed("is nested deeper than " + JsonReader.DEPTH_MAX);
         }
     }
 
-    private Malformed broken(String what) {
+    private Malformed malformed(String what) {
         return new Malformed("the MessagePack message " + what + ", near byte " + at);
     }
 }

@@ -126,11 +126,11 @@ final class MessagePackWriter {
             case DECIMAL -> text(JsonInput.decimal(in));
             case BYTES -> bytes(JsonInput.bytes(in));
             case MESSAGE -> message(field.message(), in);
-            default -> whole(JsonInput.whole(in));
+            default -> integer(JsonInput.integer(in));
         }
     }
 
-    private void whole(long value) {
+    private void integer(long value) {
         if (value >= -32 && value <= 0x7F) {
             out.put((int) value);
         } else if (value >= 0) {
@@ -166,30 +166,30 @@ final class MessagePackWriter {
 
     private void text(String text) {
         if (ByteOutput.isAscii(text)) {
-            textHead(text.length());
+            writeTextHeader(text.length());
             out.ascii(text);
         } else {
             var utf8 = ByteOutput.utf8(text);
-            textHead(utf8.length);
+            writeTextHeader(utf8.length);
             out.put(utf8);
         }
     }
 
-    private void textHead(int length) {
+    private void writeTextHeader(int length) {
         if (length < 32) {
             out.put(0xA0 | length);
         } else {
-            head(0xD9, length);
+            writeHeader(0xD9, length);
         }
     }
 
     private void bytes(byte[] bytes) {
-        head(0xC4, bytes.length);
+        writeHeader(0xC4, bytes.length);
         out.put(bytes);
     }
 
     /** Writes a length of one, two or four bytes; the three type bytes are consecutive. */
-    private void head(int kind, int length) {
+    private void writeHeader(int kind, int length) {
         if (length <= 0xFF) {
             sized(kind, length, Byte.BYTES);
         } else if (length <= 0xFFFF) {

@@ -49,7 +49,7 @@ final class ProtobufParts {
             order[i] = i;
         }
         Arrays.sort(order, Comparator.comparingInt(i -> numbers[i]));
-        out.cut(begin);
+        out.truncate(begin);
         for (int part : order) {
             out.put(parts[part]);
         }

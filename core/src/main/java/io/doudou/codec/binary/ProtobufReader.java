@@ -52,7 +52,7 @@ final class ProtobufReader {
         switch (shape.form()) {
             case RECORD -> record(shape, found);
             case CHOICE -> choice(shape, found);
-            case VALUE -> alone(shape.fields().getFirst(), found);
+            case VALUE -> bareValue(shape.fields().getFirst(), found);
             case ONEOF -> oneof(shape, found);
             case TIMESTAMP -> out.value(instant(found).toString());
             case DURATION -> out.value(duration(found).toString());
@@ -72,7 +72,7 @@ final class ProtobufReader {
     private void members(MessageShape shape, ProtobufScan.Fields found) {
         var fields = shape.fields();
         for (int i = 0; i < fields.size(); i++) {
-            if (isThere(fields.get(i), found, i) || fields.get(i).hasZero()) {
+            if (isPresent(fields.get(i), found, i) || fields.get(i).hasZero()) {
                 out.name(fields.get(i).name());
                 field(fields.get(i), found.first(i), found.last(i));
             }
@@ -80,7 +80,7 @@ final class ProtobufReader {
     }
 
     /** Whether the field is present; an empty required UUID, time or decimal counts as absent. */
-    private boolean isThere(FieldShape field, ProtobufScan.Fields found, int index) {
+    private boolean isPresent(FieldShape field, ProtobufScan.Fields found, int index) {
         if (found.first(index) == ProtobufScan.NONE) {
             return false;
         }
@@ -145,7 +145,7 @@ final class ProtobufReader {
     }
 
     private Malformed outOfBounds(ProtobufScan.Fields found) {
-        return scan.broken("has " + whole(found, 0) + " seconds, which is out of range");
+        return scan.malformed("has " + whole(found, 0) + " seconds, which is out of range");
     }
 
     private long whole(ProtobufScan.Fields found, int index) {
@@ -157,8 +157,8 @@ final class ProtobufReader {
         return scan.varint(scan.end(last));
     }
 
-    private void alone(FieldShape field, ProtobufScan.Fields found) {
-        if (isThere(field, found, 0) || field.hasZero()) {
+    private void bareValue(FieldShape field, ProtobufScan.Fields found) {
+        if (isPresent(field, found, 0) || field.hasZero()) {
             field(field, found.first(0), found.last(0));
         } else {
             out.nullValue();
@@ -202,7 +202,7 @@ final class ProtobufReader {
 
     private void packed(FieldShape field, int entry) {
         scan.seek(scan.begin(entry));
-        while (scan.place() < scan.end(entry)) {
+        while (scan.position() < scan.end(entry)) {
             number(field, scan.end(entry));
         }
     }
@@ -233,7 +233,7 @@ final class ProtobufReader {
         try {
             return StrictText.of(in, begin, scan.end(entry) - begin);
         } catch (IllegalArgumentException noText) {
-            throw scan.broken("has a key that is not UTF-8");
+            throw scan.malformed("has a key that is not UTF-8");
         }
     }
 
@@ -295,7 +295,7 @@ final class ProtobufReader {
             out.text(in, begin, end);
         } catch (IllegalArgumentException noText) {
             scan.seek(begin);
-            throw scan.broken("has a text that is not UTF-8");
+            throw scan.malformed("has a text that is not UTF-8");
         }
     }
 
@@ -336,7 +336,7 @@ final class ProtobufReader {
 
     private void checkFinite(double value) {
         if (!Double.isFinite(value)) {
-            throw scan.broken("has " + value + " where a number must be");
+            throw scan.malformed("has " + value + " where a number must be");
         }
     }
 
@@ -352,13 +352,13 @@ final class ProtobufReader {
 
     private void nest() {
         if (++depth > JsonReader.DEPTH_MAX) {
-            throw scan.broken("is nested deeper than " + JsonReader.DEPTH_MAX);
+            throw scan.malformed("is nested deeper than " + JsonReader.DEPTH_MAX);
         }
     }
 
     private void checkSize() {
         if (out.length() > jsonBytesMax) {
-            throw scan.broken("expands to more than " + jsonBytesMax + " bytes of JSON");
+            throw scan.malformed("expands to more than " + jsonBytesMax + " bytes of JSON");
         }
     }
 }

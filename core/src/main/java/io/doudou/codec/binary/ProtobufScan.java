@@ -102,7 +102,7 @@ final class ProtobufScan {
                 skip(wire, number, to);
             } else {
                 if (isChoice && found.latest != index) {
-                    found.forgetAll();
+                    found.clear();
                 }
                 found.add(index, value(wire, to));
             }
@@ -116,11 +116,11 @@ final class ProtobufScan {
 
     private int number(long tag) {
         if (tag >>> Integer.SIZE != 0) {
-            throw broken("has a tag of more than 32 bits");
+            throw malformed("has a tag of more than 32 bits");
         }
         long number = tag >>> 3;
         if (number == 0) {
-            throw broken("has a field of number 0");
+            throw malformed("has a field of number 0");
         }
         return (int) number;
     }
@@ -152,11 +152,11 @@ final class ProtobufScan {
     private void skip(int wire, int number, int to) {
         switch (wire) {
             case ProtobufWire.VARINT -> varint(to);
-            case ProtobufWire.FIXED64 -> forward(Long.BYTES, to);
-            case ProtobufWire.LENGTH -> forward(length(to), to);
+            case ProtobufWire.FIXED64 -> advance(Long.BYTES, to);
+            case ProtobufWire.LENGTH -> advance(length(to), to);
             case ProtobufWire.GROUP_BEGIN -> skipGroup(number, to);
-            case ProtobufWire.FIXED32 -> forward(Integer.BYTES, to);
-            default -> throw broken("has a value of type " + wire);
+            case ProtobufWire.FIXED32 -> advance(Integer.BYTES, to);
+            default -> throw malformed("has a value of type " + wire);
         }
     }
 
@@ -171,11 +171,11 @@ final class ProtobufScan {
             int each = number(tag);
             if (wire == ProtobufWire.GROUP_END) {
                 if (open[--depth] != each) {
-                    throw broken("has a group with a mismatched end tag");
+                    throw malformed("has a group with a mismatched end tag");
                 }
             } else if (wire == ProtobufWire.GROUP_BEGIN) {
                 if (depth == GROUP_DEPTH_MAX) {
-                    throw broken("has groups nested deeper than " + GROUP_DEPTH_MAX);
+                    throw malformed("has groups nested deeper than " + GROUP_DEPTH_MAX);
                 }
                 open[depth++] = each;
             } else {
@@ -187,14 +187,14 @@ final class ProtobufScan {
     private int length(int to) {
         long length = varint(to);
         if (length < 0 || length > to - at) {
-            throw broken("is cut off");
+            throw malformed("is cut off");
         }
         return (int) length;
     }
 
-    private void forward(int count, int to) {
+    private void advance(int count, int to) {
         if (count > to - at) {
-            throw broken("is cut off");
+            throw malformed("is cut off");
         }
         at += count;
     }
@@ -202,11 +202,11 @@ final class ProtobufScan {
     // Numbers.
 
     /** Continues at this position. */
-    void seek(int place) {
-        at = place;
+    void seek(int position) {
+        at = position;
     }
 
-    int place() {
+    int position() {
         return at;
     }
 
@@ -217,7 +217,7 @@ final class ProtobufScan {
         long value = 0;
         for (int i = 0; i < VARINT_BYTES_MAX; i++) {
             if (at >= to) {
-                throw broken("is cut off");
+                throw malformed("is cut off");
             }
             byte each = in[at++];
             value |= (each & 0x7FL) << (7 * i);
@@ -225,12 +225,12 @@ final class ProtobufScan {
                 return value;
             }
         }
-        throw broken("has a number of more than 64 bits");
+        throw malformed("has a number of more than 64 bits");
     }
 
     int fixed32(int to) {
         int from = at;
-        forward(Integer.BYTES, to);
+        advance(Integer.BYTES, to);
         int value = 0;
         for (int i = Integer.BYTES - 1; i >= 0; i--) {
             value = (value << Byte.SIZE) | (in[from + i] & 0xFF);
@@ -243,7 +243,7 @@ final class ProtobufScan {
         return ((long) fixed32(to) << Integer.SIZE) | low;
     }
 
-    Malformed broken(String what) {
+    Malformed malformed(String what) {
         return new Malformed("the protobuf message " + what + ", near byte " + at);
     }
 
@@ -257,10 +257,10 @@ final class ProtobufScan {
         private Fields(int count) {
             starts = new int[count];
             ends = new int[count];
-            forgetAll();
+            clear();
         }
 
-        private void forgetAll() {
+        private void clear() {
             Arrays.fill(starts, NONE);
         }
 

@@ -79,7 +79,7 @@ final class ProtobufWriter {
             case ONE -> {
                 int before = out.length();
                 if (!one(field, field.number(), in)) {
-                    out.cut(before);
+                    out.truncate(before);
                 }
             }
             case OPTIONAL -> one(field, field.number(), in);
@@ -103,7 +103,7 @@ final class ProtobufWriter {
             value(field, in);
         }
         if (out.length() == empty) {
-            out.cut(before);
+            out.truncate(before);
         } else {
             out.endLength(begin);
         }
@@ -134,13 +134,13 @@ final class ProtobufWriter {
     private boolean value(FieldShape field, JsonParser in) throws IOException {
         return switch (field.kind()) {
             case BOOL -> varint(JsonInput.isTrue(in) ? 1 : 0);
-            case INT32, INT64, UINT32, UINT64 -> varint(JsonInput.whole(in));
+            case INT32, INT64, UINT32, UINT64 -> varint(JsonInput.integer(in));
             case SINT32, SINT64 -> {
-                long value = JsonInput.whole(in);
+                long value = JsonInput.integer(in);
                 yield varint((value << 1) ^ (value >> (Long.SIZE - 1)));
             }
-            case FIXED32, SFIXED32 -> fixed(JsonInput.whole(in), Integer.BYTES);
-            case FIXED64, SFIXED64 -> fixed(JsonInput.whole(in), Long.BYTES);
+            case FIXED32, SFIXED32 -> fixed(JsonInput.integer(in), Integer.BYTES);
+            case FIXED64, SFIXED64 -> fixed(JsonInput.integer(in), Long.BYTES);
             case ENUM -> varint(JsonInput.constant(field, in));
             case FLOAT -> {
                 int bits = Float.floatToRawIntBits(JsonInput.number(in).getFloatValue());

@@ -39,10 +39,10 @@ final class ToProtobufJson {
     /** Whether the JSON of a message can differ; computed once. */
     static boolean isNeeded(MessageShape shape) {
         return shape.derived(Need.class, message -> new Need(differs(message, new HashSet<>())))
-                .isThere();
+                .isNeeded();
     }
 
-    private record Need(boolean isThere) {}
+    private record Need(boolean isNeeded) {}
 
     private static boolean differs(MessageShape shape, Set<MessageShape> seen) {
         return switch (shape.form()) {
@@ -81,7 +81,7 @@ final class ToProtobufJson {
         switch (shape.form()) {
             case RECORD -> record(shape, node);
             case CHOICE -> choice(shape, node);
-            case VALUE -> alone(shape, node);
+            case VALUE -> bareValue(shape, node);
             case DURATION -> duration(node);
             case ONEOF, TIMESTAMP -> JsonTree.write(out, node);
         }
@@ -149,7 +149,7 @@ final class ToProtobufJson {
         }
     }
 
-    private void alone(MessageShape shape, @Nullable Object node) {
+    private void bareValue(MessageShape shape, @Nullable Object node) {
         if (shape.name().equals(FIELD_MASK) && node instanceof List<?> paths) {
             out.value(paths.stream().map(ToProtobufJson::path).collect(Collectors.joining(",")));
         } else if (isExact && !shape.name().startsWith(WELL_KNOWN)) {

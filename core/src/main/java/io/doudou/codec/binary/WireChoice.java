@@ -38,7 +38,7 @@ final class WireChoice extends JsonObject {
         }
         if (!isRead) {
             isRead = true;
-            reader.arrive(chosen, tag);
+            reader.moveTo(chosen, tag);
             isOpen = chosen.form == MessageShape.Form.VALUE;
             return 0;
         }

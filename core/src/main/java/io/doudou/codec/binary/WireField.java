@@ -28,7 +28,7 @@ final class WireField {
     private static final int TIME_CHARS = 40;
 
     /** Quotes and a comma. */
-    private static final int AROUND_CHARS = 3;
+    private static final int PUNCTUATION_CHARS = 3;
 
     /** {@code {"":"","value":},} without the names. */
     private static final int CHOICE_CHARS = 20;
@@ -142,7 +142,7 @@ final class WireField {
             @Nullable FieldShape shape,
             @Nullable MessageShape message) {
         if (kind == FieldKind.ENUM) {
-            return longest(requireNonNull(shape).enumeration().constants()) + AROUND_CHARS;
+            return longest(requireNonNull(shape).enumeration().constants()) + PUNCTUATION_CHARS;
         } else if (form == Form.TIMESTAMP || form == Form.DURATION) {
             return TIME_CHARS;
         } else if (form == Form.CHOICE || form == Form.ONEOF) {

@@ -53,7 +53,7 @@ final class WireFrame {
         return new WireFrame(outer, begin, null, false);
     }
 
-    boolean isAround() {
+    boolean isWrapper() {
         return message == null;
     }
 

@@ -16,10 +16,10 @@ final class WireInput {
     /** The tenth byte of a varint holds only one of the 64 bits. */
     private static final int LAST_BYTE_MAX = 1;
 
-    private static final int NUMBER_BEGIN = 3;
+    private static final int NUMBER_SHIFT = 3;
 
     /** U+FFFD, which Java substitutes for invalid UTF-8. */
-    private static final int STAND_IN = 0xFFFD;
+    private static final int REPLACEMENT_CHAR = 0xFFFD;
 
     private final byte[] bytes;
 
@@ -37,11 +37,11 @@ final class WireInput {
     /** Reads a tag: the field number and the wire type. */
     int tag() {
         // Field 0 does not exist, so that no tag is less than 8.
-        if (at < limit && bytes[at] >= 1 << NUMBER_BEGIN) {
+        if (at < limit && bytes[at] >= 1 << NUMBER_SHIFT) {
             return bytes[at++];
         }
         long tag = varint();
-        if (tag >>> Integer.SIZE != 0 || tag >>> NUMBER_BEGIN == 0) {
+        if (tag >>> Integer.SIZE != 0 || tag >>> NUMBER_SHIFT == 0) {
             throw new FallbackToJson();
         }
         return (int) tag;
@@ -74,14 +74,14 @@ final class WireInput {
     void skip(int tag) {
         switch (tag & 7) {
             case ProtobufWire.VARINT -> varint();
-            case ProtobufWire.FIXED64 -> forward(Long.BYTES);
+            case ProtobufWire.FIXED64 -> advance(Long.BYTES);
             case ProtobufWire.LENGTH -> at = end();
-            case ProtobufWire.FIXED32 -> forward(Integer.BYTES);
+            case ProtobufWire.FIXED32 -> advance(Integer.BYTES);
             default -> throw new FallbackToJson();
         }
     }
 
-    private int forward(int count) {
+    private int advance(int count) {
         int from = at;
         if (count > limit - from) {
             throw new FallbackToJson();
@@ -111,7 +111,7 @@ final class WireInput {
     String text() {
         int end = end();
         var text = new String(bytes, at, end - at, StandardCharsets.UTF_8);
-        if (text.indexOf(STAND_IN) >= 0) {
+        if (text.indexOf(REPLACEMENT_CHAR) >= 0) {
             throw new FallbackToJson();
         }
         at = end;
@@ -163,7 +163,7 @@ final class WireInput {
     }
 
     /** Reads an integer in the encoding of this type. */
-    long whole(FieldKind kind) {
+    long integer(FieldKind kind) {
         return switch (kind) {
             // Negative numbers are encoded with 64 bits, and other versions may use 64 bits for
             // all.
@@ -186,12 +186,12 @@ final class WireInput {
     }
 
     int fixed32() {
-        int from = forward(Integer.BYTES);
+        int from = advance(Integer.BYTES);
         return (int) ProtobufWire.INT.get(bytes, from);
     }
 
     long fixed64() {
-        int from = forward(Long.BYTES);
+        int from = advance(Long.BYTES);
         return (long) ProtobufWire.LONG.get(bytes, from);
     }
 }

@@ -16,18 +16,18 @@ final class WireObject extends JsonObject {
     private final WireReader reader;
     private final WireInput in;
     private final WireRecord record;
-    private final WireField[] places;
+    private final WireField[] fields;
     private final int end;
     private final int outer;
     private final int depth;
 
     /** The index of the field that is expected next. */
-    private int guess;
+    private int expectedIndex;
 
     /** One bit for each of the first 64 fields that arrived; {@code beyond} has the others. */
     private long seen;
 
-    private final long @Nullable [] beyond;
+    private final long @Nullable [] seenOverflow;
 
     /** Whether the last value is still within messages that only wrap it. */
     private boolean isOpen;
@@ -36,11 +36,11 @@ final class WireObject extends JsonObject {
         this.reader = reader;
         this.in = in;
         this.record = record;
-        this.places = record.places();
+        this.fields = record.fields();
         this.end = in.limit;
         this.outer = outer;
         this.depth = reader.depth();
-        this.beyond = record.size() > Long.SIZE ? new long[record.words()] : null;
+        this.seenOverflow = record.size() > Long.SIZE ? new long[record.words()] : null;
     }
 
     @Override
@@ -49,10 +49,12 @@ final class WireObject extends JsonObject {
             close();
         }
         // Most writers keep the order of the fields: the next one is known before it is read.
-        if (guess < places.length && places[guess].isPlain && in.takeByte(places[guess].tag)) {
-            see(guess);
-            reader.arriveAtPlain(places[guess]);
-            return guess++;
+        if (expectedIndex < fields.length
+                && fields[expectedIndex].isPlain
+                && in.takeByte(fields[expectedIndex].tag)) {
+            markSeen(expectedIndex);
+            reader.moveToPlain(fields[expectedIndex]);
+            return expectedIndex++;
         }
         return search();
     }
@@ -60,12 +62,12 @@ final class WireObject extends JsonObject {
     private int search() {
         while (in.at < end) {
             int tag = in.tag();
-            int place = record.place(tag >>> 3);
-            if (place >= 0) {
-                see(place);
-                arrive(places[place], tag);
-                guess = place + 1;
-                return place;
+            int index = record.indexOf(tag >>> 3);
+            if (index >= 0) {
+                markSeen(index);
+                moveTo(fields[index], tag);
+                expectedIndex = index + 1;
+                return index;
             }
             in.skip(tag);
         }
@@ -85,10 +87,10 @@ final class WireObject extends JsonObject {
      * Marks a field as seen. A field that arrives in several pieces has to be merged, which only
      * the conversion via JSON does.
      */
-    private void see(int place) {
-        long bit = 1L << place;
-        if (place >= Long.SIZE && beyond != null) {
-            beyond[place >> 6] = checked(beyond[place >> 6], bit);
+    private void markSeen(int index) {
+        long bit = 1L << index;
+        if (index >= Long.SIZE && seenOverflow != null) {
+            seenOverflow[index >> 6] = checked(seenOverflow[index >> 6], bit);
         } else {
             seen = checked(seen, bit);
         }
@@ -102,14 +104,14 @@ final class WireObject extends JsonObject {
     }
 
     private long seen(int word) {
-        return word == 0 || beyond == null ? seen : beyond[word];
+        return word == 0 || seenOverflow == null ? seen : seenOverflow[word];
     }
 
-    private void arrive(WireField field, int tag) {
+    private void moveTo(WireField field, int tag) {
         if (field.form == Form.ONEOF) {
             reader.choose(field, tag);
         } else {
-            reader.arrive(field, tag);
+            reader.moveTo(field, tag);
             isOpen = field.form == Form.VALUE;
         }
     }
@@ -124,10 +126,10 @@ final class WireObject extends JsonObject {
         return end();
     }
 
-    private int absent(int place) {
-        see(place);
-        reader.arriveAtAbsent(places[place]);
-        return place;
+    private int absent(int index) {
+        markSeen(index);
+        reader.moveToAbsent(fields[index]);
+        return index;
     }
 
     private int end() {

@@ -45,7 +45,7 @@ final class WireReader extends JsonReader {
     private final WireInput in;
 
     /** Whether constraints on values are checked. */
-    private final boolean isLimited;
+    private final boolean checksConstraints;
 
     /** The next value. */
     private WireField current;
@@ -70,10 +70,10 @@ final class WireReader extends JsonReader {
      */
     private long spareChars;
 
-    private WireReader(WireField whole, byte[] message, boolean isLimited) {
+    private WireReader(WireField whole, byte[] message, boolean checksConstraints) {
         this.in = new WireInput(message);
         this.current = whole;
-        this.isLimited = isLimited;
+        this.checksConstraints = checksConstraints;
         this.spareChars = Codec.JSON_BYTES_FREE + (Codec.JSON_BYTES_EACH - 6L) * message.length;
     }
 
@@ -83,12 +83,12 @@ final class WireReader extends JsonReader {
      * @throws FallbackToJson when the message has to be converted via JSON
      */
     static <T extends @Nullable Object> T read(
-            MessageShape shape, byte[] message, JsonCodec<T> codec, boolean isLimited) {
+            MessageShape shape, byte[] message, JsonCodec<T> codec, boolean checksConstraints) {
         if (message.length > MESSAGE_BYTES_MAX) {
             throw new FallbackToJson();
         }
         var whole = WireMessage.of(shape).whole();
-        var reader = new WireReader(whole, message, isLimited);
+        var reader = new WireReader(whole, message, checksConstraints);
         reader.open(whole);
         var value = codec.read(reader);
         if (reader.in.at != message.length || reader.depth != 0) {
@@ -104,10 +104,10 @@ final class WireReader extends JsonReader {
 
     @Override
     public String string() {
-        return current.isText && !isAbsent ? in.text() : furtherText();
+        return current.isText && !isAbsent ? in.text() : stringSlowPath();
     }
 
-    private String furtherText() {
+    private String stringSlowPath() {
         return switch (current.kind) {
             case STRING, TEXT -> "";
             case ENUM -> constant();
@@ -156,12 +156,12 @@ final class WireReader extends JsonReader {
     @Override
     public long longValue() {
         if (isAbsent) {
-            return absentWhole();
+            return absentInteger();
         }
-        return current.kind == FieldKind.INT64 ? in.varint() : in.whole(current.kind);
+        return current.kind == FieldKind.INT64 ? in.varint() : in.integer(current.kind);
     }
 
-    private long absentWhole() {
+    private long absentInteger() {
         return switch (current.kind) {
             case INT32, INT64, UINT32, UINT64, SINT32, SINT64 -> 0;
             case FIXED32, FIXED64, SFIXED32, SFIXED64 -> 0;
@@ -366,14 +366,14 @@ final class WireReader extends JsonReader {
     }
 
     /** Moves to the value of a field that was left out, and so is zero. */
-    void arriveAtAbsent(WireField field) {
+    void moveToAbsent(WireField field) {
         isAbsent = true;
         isPacked = false;
         current = field;
     }
 
     /** Moves to the value of a plain field, whose tag was read. */
-    void arriveAtPlain(WireField field) {
+    void moveToPlain(WireField field) {
         current = field;
     }
 
@@ -381,19 +381,19 @@ final class WireReader extends JsonReader {
     private void open(WireField field) {
         current = field;
         if (field.form == Form.VALUE) {
-            openSole(field);
+            openWrapper(field);
         }
     }
 
-    private void openSole(WireField around) {
+    private void openWrapper(WireField wrapper) {
         int end = messageEnd();
         in.limit = end;
-        var sole = around.message().sole();
+        var sole = wrapper.message().sole();
         charge(sole.jsonChars);
         if (in.at < end) {
-            arrive(sole, in.tag());
+            moveTo(sole, in.tag());
         } else if (sole.shape().hasZero()) {
-            arriveAtAbsent(sole);
+            moveToAbsent(sole);
         } else {
             current = WireField.NOTHING;
         }
@@ -404,15 +404,15 @@ final class WireReader extends JsonReader {
     }
 
     /** Moves to the value of a field, whose tag was read. */
-    void arrive(WireField field, int tag) {
+    void moveTo(WireField field, int tag) {
         if (field.isPlain && tag == field.tag) {
             current = field;
         } else {
-            arriveFurther(field, tag);
+            moveToSlowPath(field, tag);
         }
     }
 
-    private void arriveFurther(WireField field, int tag) {
+    private void moveToSlowPath(WireField field, int tag) {
         if (tag != field.tag && (tag != field.packedTag || tag == 0)) {
             throw new FallbackToJson();
         }
@@ -439,18 +439,18 @@ final class WireReader extends JsonReader {
 
     @Override
     public JsonObject object(JsonFields names) {
-        var place = current;
-        if (place.form == Form.ONEOF) {
+        var field = current;
+        if (field.form == Form.ONEOF) {
             nest();
             return new WireChoice(this, names, chosen, chosenTag, in.limit);
         }
-        if (place.form != Form.RECORD) {
+        if (field.form != Form.RECORD) {
             throw new FallbackToJson();
         }
         int outer = in.limit;
         in.limit = messageEnd();
         nest();
-        var record = place.message().record(names);
+        var record = field.message().record(names);
         charge(record.jsonChars());
         return new WireObject(this, in, record, outer);
     }
@@ -481,13 +481,13 @@ final class WireReader extends JsonReader {
 
     @Override
     public String discriminator(String name) {
-        var place = current;
-        if (place.form == Form.CHOICE) {
-            chooseRecord(place);
-        } else if (place.form != Form.ONEOF) {
+        var field = current;
+        if (field.form == Form.CHOICE) {
+            chooseRecord(field);
+        } else if (field.form != Form.ONEOF) {
             throw new FallbackToJson();
         }
-        if (!name.equals(place.message().discriminator())) {
+        if (!name.equals(field.message().discriminator())) {
             throw new FallbackToJson();
         }
         return chosen.shape().name();
@@ -515,7 +515,7 @@ final class WireReader extends JsonReader {
 
     @Override
     public void check(boolean holds, String rule) {
-        if (!holds && isLimited) {
+        if (!holds && checksConstraints) {
             throw new FallbackToJson();
         }
     }

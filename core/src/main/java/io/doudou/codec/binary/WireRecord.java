@@ -12,7 +12,7 @@ final class WireRecord {
     private static final int FIELDS_MAX = Short.MAX_VALUE;
 
     /** Fields with numbers up to this are found by index, others by a search. */
-    private static final int QUICK_NUMBERS_MAX = 255;
+    private static final int INDEXED_NUMBER_MAX = 255;
 
     private static final short UNKNOWN = -1;
 
@@ -23,11 +23,11 @@ final class WireRecord {
     private static final int MEMBER_CHARS = 4;
 
     /** The maximum length of one escaped character in a name. */
-    private static final int CHAR_CHARS_MAX = 6;
+    private static final int ESCAPE_CHARS_MAX = 6;
 
     private final JsonFields names;
     private final WireField[] fields;
-    private final short[] quickPlaces = new short[QUICK_NUMBERS_MAX + 1];
+    private final short[] indexByNumber = new short[INDEXED_NUMBER_MAX + 1];
     private final long[] zeros;
     private final long[] required;
     private final boolean isSorted;
@@ -36,8 +36,8 @@ final class WireRecord {
     private WireRecord(JsonFields names, WireField[] fields) {
         this.names = names;
         this.fields = fields;
-        for (int i = 0; i < quickPlaces.length; i++) {
-            quickPlaces[i] = (short) search(i);
+        for (int i = 0; i < indexByNumber.length; i++) {
+            indexByNumber[i] = (short) search(i);
         }
         this.zeros = bits(i -> fields[i].shape().hasZero());
         this.required = bits(i -> names.isRequired(i) && !fields[i].shape().hasZero());
@@ -91,7 +91,7 @@ final class WireRecord {
         for (var field : fields) {
             var name = field.shape().name();
             all += MEMBER_CHARS + zeroChars(field) + field.jsonChars;
-            all += ByteOutput.isAscii(name) ? name.length() : CHAR_CHARS_MAX * name.length();
+            all += ByteOutput.isAscii(name) ? name.length() : ESCAPE_CHARS_MAX * name.length();
         }
         return all;
     }
@@ -109,12 +109,12 @@ final class WireRecord {
     }
 
     /** The fields in this order. The array must not be modified. */
-    WireField[] places() {
+    WireField[] fields() {
         return fields;
     }
 
-    WireField get(int place) {
-        return fields[place];
+    WireField get(int index) {
+        return fields[index];
     }
 
     int size() {
@@ -122,8 +122,8 @@ final class WireRecord {
     }
 
     /** The index of the field with that number; negative when there is none. */
-    int place(int number) {
-        return number <= QUICK_NUMBERS_MAX ? quickPlaces[number] : search(number);
+    int indexOf(int number) {
+        return number <= INDEXED_NUMBER_MAX ? indexByNumber[number] : search(number);
     }
 
     private int search(int number) {

@@ -31,15 +31,15 @@ final class WireWriter extends JsonWriter {
      * Buffers for reuse. The writer itself is not reused: references are written to its fields,
      * which costs the garbage collector more in an old object.
      */
-    private static final Idle<ByteOutput> IDLE = new Idle<>();
+    private static final Idle<ByteOutput> POOL = new Idle<>();
 
     /** Larger buffers are not kept. */
-    private static final int IDLE_BYTES_MAX = 1 << 16;
+    private static final int POOLED_BYTES_MAX = 1 << 16;
 
     /** The maximum length of a key or number; the limits for JSON are no smaller. */
     private static final int CHARS_MAX = 1000;
 
-    private static final int FURTHER = -1;
+    private static final int UNCACHED = -1;
     private static final int KEY_TAG = 1 << 3 | ProtobufWire.LENGTH;
 
     private final ByteOutput out;
@@ -54,31 +54,31 @@ final class WireWriter extends JsonWriter {
      * The last message type whose fields are sorted by their numbers. It is cached with its names
      * and fields, because the next message often has the same type.
      */
-    private @Nullable WireMessage met;
+    private @Nullable WireMessage cachedMessage;
 
     /** The names of its fields. */
     private @Nullable JsonFields names;
 
-    private WireField[] places = {};
+    private WireField[] cachedFields = {};
 
     /** Whether the current message has the cached type. */
-    private boolean isMet;
+    private boolean isCached;
 
     /**
-     * The index of the next value among the cached fields, or {@link #FURTHER}. An index, because
+     * The index of the next value among the cached fields, or {@link #UNCACHED}. An index, because
      * writing a reference costs the garbage collector time.
      */
-    private int next = FURTHER;
+    private int next = UNCACHED;
 
     /** The next value when it is not among the cached fields. */
-    private WireField further;
+    private WireField uncached;
 
     /** How many objects, lists and maps are around the next value. */
     private int depth;
 
     private WireWriter(ByteOutput out, WireField whole) {
         this.out = out;
-        this.further = whole;
+        this.uncached = whole;
     }
 
     /**
@@ -88,36 +88,36 @@ final class WireWriter extends JsonWriter {
      */
     static <T extends @Nullable Object> byte[] write(
             MessageShape shape, JsonCodec<T> codec, T value) {
-        var idle = IDLE.take();
-        var out = idle == null ? new ByteOutput() : idle;
+        var pooled = POOL.take();
+        var out = pooled == null ? new ByteOutput() : pooled;
         var writer = new WireWriter(out, WireMessage.of(shape).whole());
         codec.write(writer, value);
         if (writer.frame != null) {
             throw new FallbackToJson();
         }
         var message = out.toByteArray();
-        if (out.capacity() <= IDLE_BYTES_MAX) {
-            out.cut(0);
-            IDLE.put(out);
+        if (out.capacity() <= POOLED_BYTES_MAX) {
+            out.truncate(0);
+            POOL.put(out);
         }
         return message;
     }
 
     @Override
     public void beginObject() {
-        var place = place();
+        var field = currentField();
         nest();
-        if (place.form == Form.RECORD) {
-            beginRecord(frame, place);
+        if (field.form == Form.RECORD) {
+            beginRecord(frame, field);
         } else {
-            isMet = false;
-            beginFurtherObject(place);
+            isCached = false;
+            beginNonRecord(field);
         }
     }
 
-    private void beginRecord(@Nullable WireFrame outer, WireField place) {
-        var message = place.message();
-        int begin = begin(place);
+    private void beginRecord(@Nullable WireFrame outer, WireField field) {
+        var message = field.message();
+        int begin = begin(field);
         var before = ended;
         if (before != null && before.outer == outer && before.message == message) {
             before.begin = begin;
@@ -125,17 +125,17 @@ final class WireWriter extends JsonWriter {
         } else {
             frame = WireFrame.ofRecord(outer, begin, message);
         }
-        isMet = message == met;
+        isCached = message == cachedMessage;
     }
 
-    private void beginFurtherObject(WireField place) {
-        if (place.form == Form.CHOICE) {
-            var around = WireFrame.ofMessage(frame, begin(place));
-            frame = WireFrame.ofChoice(around, place.message());
-        } else if (place.form == Form.ONEOF) {
-            frame = WireFrame.ofChoice(frame, place.message());
+    private void beginNonRecord(WireField field) {
+        if (field.form == Form.CHOICE) {
+            var wrapper = WireFrame.ofMessage(frame, begin(field));
+            frame = WireFrame.ofChoice(wrapper, field.message());
+        } else if (field.form == Form.ONEOF) {
+            frame = WireFrame.ofChoice(frame, field.message());
         } else {
-            frame = WireFrame.ofMessage(frame, beginAround(place));
+            frame = WireFrame.ofMessage(frame, beginWrapper(field));
             depth--;
             beginObject();
         }
@@ -149,17 +149,17 @@ final class WireWriter extends JsonWriter {
         end(inner.begin);
         ended = inner;
         var outer = inner.outer;
-        while (outer != null && outer.isAround()) {
+        while (outer != null && outer.isWrapper()) {
             end(outer.begin);
             outer = outer.outer;
         }
         frame = outer;
-        isMet = outer != null && outer.message == met;
+        isCached = outer != null && outer.message == cachedMessage;
     }
 
     /** Begins a message, with its tag and its length unless it is the whole one. */
-    private int begin(WireField place) {
-        return place.isWhole() ? WireFrame.NO_LENGTH : out.beginMessage(place.tag);
+    private int begin(WireField field) {
+        return field.isWhole() ? WireFrame.NO_LENGTH : out.beginMessage(field.tag);
     }
 
     private void end(int begin) {
@@ -170,24 +170,24 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void name(JsonFields names, int index) {
-        if (isMet && names == this.names) {
+        if (isCached && names == this.names) {
             next = index;
         } else {
-            goTo(meet(names, index));
+            goTo(lookUpField(names, index));
         }
     }
 
-    private void goTo(WireField place) {
-        further = place;
-        next = FURTHER;
+    private void goTo(WireField field) {
+        uncached = field;
+        next = UNCACHED;
     }
 
-    private WireField place() {
-        return next == FURTHER ? further : places[next];
+    private WireField currentField() {
+        return next == UNCACHED ? uncached : cachedFields[next];
     }
 
     /** Finds a field that is not cached, and caches its message type if the fields are sorted. */
-    private WireField meet(JsonFields of, int index) {
+    private WireField lookUpField(JsonFields of, int index) {
         var object = requireNonNull(frame);
         var chosen = object.chosen(of);
         if (chosen != null) {
@@ -195,10 +195,10 @@ final class WireWriter extends JsonWriter {
         }
         var record = object.record(of);
         if (record.isSorted()) {
-            met = object.message;
+            cachedMessage = object.message;
             names = of;
-            places = record.places();
-            isMet = true;
+            cachedFields = record.fields();
+            isCached = true;
         } else {
             object.endField(out, record.size());
         }
@@ -222,31 +222,31 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void nullValue() {
-        var place = place();
-        if (place.isElement()) {
-            end(beginAround(place));
-        } else if (place.isWhole() && place.form != Form.VALUE) {
+        var field = currentField();
+        if (field.isElement()) {
+            end(beginWrapper(field));
+        } else if (field.isWhole() && field.form != Form.VALUE) {
             throw new FallbackToJson();
         }
     }
 
     /** Begins a message that only wraps the next value. */
-    private int beginAround(WireField place) {
-        if (place.form != Form.VALUE) {
+    private int beginWrapper(WireField field) {
+        if (field.form != Form.VALUE) {
             throw new FallbackToJson();
         }
-        int begin = begin(place);
-        goTo(place.message().sole());
+        int begin = begin(field);
+        goTo(field.message().sole());
         return begin;
     }
 
     @Override
     public void value(boolean value) {
-        var place = place();
-        if (place.kind == FieldKind.BOOL) {
-            varint(place, value ? 1 : 0);
+        var field = currentField();
+        if (field.kind == FieldKind.BOOL) {
+            varint(field, value ? 1 : 0);
         } else {
-            int begin = beginAround(place);
+            int begin = beginWrapper(field);
             value(value);
             end(begin);
         }
@@ -254,21 +254,21 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void value(long value) {
-        var place = place();
-        if (place.isVarint) {
-            varint(place, value);
+        var field = currentField();
+        if (field.isVarint) {
+            varint(field, value);
         } else {
-            furtherValue(place, value);
+            valueSlowPath(field, value);
         }
     }
 
-    private void furtherValue(WireField place, long value) {
-        switch (place.kind) {
-            case SINT32, SINT64 -> varint(place, (value << 1) ^ (value >> (Long.SIZE - 1)));
-            case FIXED32, SFIXED32 -> fixed(place, value, Integer.BYTES);
-            case FIXED64, SFIXED64 -> fixed(place, value, Long.BYTES);
+    private void valueSlowPath(WireField field, long value) {
+        switch (field.kind) {
+            case SINT32, SINT64 -> varint(field, (value << 1) ^ (value >> (Long.SIZE - 1)));
+            case FIXED32, SFIXED32 -> fixed(field, value, Integer.BYTES);
+            case FIXED64, SFIXED64 -> fixed(field, value, Long.BYTES);
             default -> {
-                int begin = beginAround(place);
+                int begin = beginWrapper(field);
                 value(value);
                 end(begin);
             }
@@ -277,11 +277,11 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void value(float value) {
-        var place = place();
-        if (place.kind == FieldKind.FLOAT && Float.isFinite(value)) {
-            fixed(place, Float.floatToRawIntBits(value), Integer.BYTES);
+        var field = currentField();
+        if (field.kind == FieldKind.FLOAT && Float.isFinite(value)) {
+            fixed(field, Float.floatToRawIntBits(value), Integer.BYTES);
         } else {
-            int begin = beginAround(place);
+            int begin = beginWrapper(field);
             value(value);
             end(begin);
         }
@@ -289,11 +289,11 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void value(double value) {
-        var place = place();
-        if (place.kind == FieldKind.DOUBLE && Double.isFinite(value)) {
-            fixed(place, Double.doubleToRawLongBits(value), Long.BYTES);
+        var field = currentField();
+        if (field.kind == FieldKind.DOUBLE && Double.isFinite(value)) {
+            fixed(field, Double.doubleToRawLongBits(value), Long.BYTES);
         } else {
-            int begin = beginAround(place);
+            int begin = beginWrapper(field);
             value(value);
             end(begin);
         }
@@ -310,13 +310,13 @@ final class WireWriter extends JsonWriter {
     }
 
     private void number(String number) {
-        var place = place();
+        var field = currentField();
         if (number.length() > CHARS_MAX) {
             throw new FallbackToJson();
-        } else if (place.kind == FieldKind.DECIMAL) {
-            out.field(place.tag, number);
+        } else if (field.kind == FieldKind.DECIMAL) {
+            out.field(field.tag, number);
         } else {
-            int begin = beginAround(place);
+            int begin = beginWrapper(field);
             number(number);
             end(begin);
         }
@@ -324,75 +324,75 @@ final class WireWriter extends JsonWriter {
 
     @Override
     public void value(String value) {
-        var place = place();
-        if (!place.isText) {
-            furtherValue(place, value);
-        } else if (!place.isImplicit || !value.isEmpty()) {
-            out.field(place.tag, value);
+        var field = currentField();
+        if (!field.isText) {
+            valueSlowPath(field, value);
+        } else if (!field.isImplicit || !value.isEmpty()) {
+            out.field(field.tag, value);
         }
     }
 
-    private void furtherValue(WireField place, String value) {
-        if (place.kind == FieldKind.ENUM) {
-            constant(place, value);
-        } else if (place == WireField.DISCRIMINATOR) {
+    private void valueSlowPath(WireField field, String value) {
+        if (field.kind == FieldKind.ENUM) {
+            constant(field, value);
+        } else if (field == WireField.DISCRIMINATOR) {
             choose(value);
         } else {
-            int begin = beginAround(place);
+            int begin = beginWrapper(field);
             value(value);
             end(begin);
         }
     }
 
-    private void constant(WireField place, String name) {
-        int number = place.shape().enumeration().number(name);
+    private void constant(WireField field, String name) {
+        int number = field.shape().enumeration().number(name);
         if (number < 0) {
             throw new FallbackToJson();
         }
-        varint(place, number);
+        varint(field, number);
     }
 
-    private void varint(WireField place, long value) {
-        if (value != 0 || !place.isImplicit) {
-            out.field(place.tag, value);
+    private void varint(WireField field, long value) {
+        if (value != 0 || !field.isImplicit) {
+            out.field(field.tag, value);
         }
     }
 
-    private void fixed(WireField place, long bits, int bytes) {
-        if (bits != 0 || !place.isImplicit) {
-            out.field(place.tag, bits, bytes);
+    private void fixed(WireField field, long bits, int bytes) {
+        if (bits != 0 || !field.isImplicit) {
+            out.field(field.tag, bits, bytes);
         }
     }
 
     @Override
     public <T> void scalar(Scalar<T> scalar, T value) {
-        var place = place();
-        switch (place.kind) {
-            case BYTES -> bytes(place, scalar, value);
-            case MESSAGE -> message(place, scalar, value);
+        var field = currentField();
+        switch (field.kind) {
+            case BYTES -> bytes(field, scalar, value);
+            case MESSAGE -> message(field, scalar, value);
             default -> value(scalar.format(value));
         }
     }
 
-    private void bytes(WireField place, Scalar<?> scalar, Object value) {
+    private void bytes(WireField field, Scalar<?> scalar, Object value) {
         if (scalar != Scalar.BYTES) {
             throw new FallbackToJson();
         }
         var bytes = (byte[]) value;
-        if (!place.isImplicit || bytes.length > 0) {
-            out.field(place.tag, bytes.length);
+        if (!field.isImplicit || bytes.length > 0) {
+            out.field(field.tag, bytes.length);
             out.put(bytes);
         }
     }
 
     /** Writes a time, or a message that only wraps the value. */
-    private <T> void message(WireField place, Scalar<T> scalar, T value) {
-        int begin = begin(place);
-        if (place.form == Form.VALUE) {
-            goTo(place.message().sole());
+    private <T> void message(WireField field, Scalar<T> scalar, T value) {
+        int begin = begin(field);
+        if (field.form == Form.VALUE) {
+            goTo(field.message().sole());
             scalar(scalar, value);
         } else {
-            WireTime.put(out, place.form, scalar, value);
+            WireTime.put(out, field.form, scalar, value);
         }
         end(begin);
     }
@@ -400,9 +400,9 @@ final class WireWriter extends JsonWriter {
     @Override
     public <T extends @Nullable Object> void list(
             Iterable<? extends T> values, JsonCodec.Write<? super T> element) {
-        var many = place();
+        var many = currentField();
         if (!many.isList) {
-            int begin = beginAround(many);
+            int begin = beginWrapper(many);
             list(values, element);
             end(begin);
             return;
@@ -429,7 +429,7 @@ final class WireWriter extends JsonWriter {
             element.write(this, value);
         }
         if (out.length() == empty) {
-            out.cut(before);
+            out.truncate(before);
         } else {
             out.endLength(begin);
         }
@@ -438,9 +438,9 @@ final class WireWriter extends JsonWriter {
     @Override
     public <T extends @Nullable Object> void map(
             Map<String, ? extends T> values, JsonCodec.Write<? super T> value) {
-        var many = place();
+        var many = currentField();
         if (!many.isMap) {
-            int begin = beginAround(many);
+            int begin = beginWrapper(many);
             map(values, value);
             end(begin);
             return;

@@ -75,11 +75,11 @@ class DirectProtobufTest {
 
     /** The result of decoding a message, as text: the value, the problems, or the refusal. */
     private static <T extends @Nullable Object> String outcome(
-            Codec codec, byte[] message, JsonCodec<T> values, boolean isAnswer) {
+            Codec codec, byte[] message, JsonCodec<T> values, boolean isResponse) {
         var problems = new Problems();
         try {
             var value =
-                    isAnswer
+                    isResponse
                             ? codec.readAnswer(ALL, message, values, problems)
                             : codec.read(ALL, message, "all", values, problems);
             return problems.count() > 0 ? problems.list().toString() : json(values, value);
@@ -94,10 +94,10 @@ class DirectProtobufTest {
 
     private static void assertAlike(byte[] message) {
         for (var values : List.of(LENIENT, STRICT)) {
-            for (boolean isAnswer : new boolean[] {true, false}) {
-                assertThat(outcome(DIRECT, message, values, isAnswer))
+            for (boolean isResponse : new boolean[] {true, false}) {
+                assertThat(outcome(DIRECT, message, values, isResponse))
                         .as(REPLAY)
-                        .isEqualTo(outcome(BY_JSON, message, values, isAnswer));
+                        .isEqualTo(outcome(BY_JSON, message, values, isResponse));
             }
         }
     }
@@ -110,7 +110,7 @@ class DirectProtobufTest {
     void typicalMessagesAreReadAndWrittenDirectly() {
         var random = new Random(SEED);
         var values = LENIENT;
-        int doubts = 0;
+        int fallbacks = 0;
         for (int i = 0; i < ROUNDS; i++) {
             var message = random(random);
             try {
@@ -121,12 +121,12 @@ class DirectProtobufTest {
                 assertThat(WireWriter.write(ALL, values, value))
                         .as(REPLAY)
                         .isEqualTo(BY_JSON.write(ALL, values, value));
-            } catch (FallbackToJson doubt) {
-                doubts++;
+            } catch (FallbackToJson fallback) {
+                fallbacks++;
             }
         }
         // Some random strings contain U+FFFD, which makes the direct reader fall back.
-        assertThat(doubts).as(REPLAY).isLessThan(ROUNDS / 20);
+        assertThat(fallbacks).as(REPLAY).isLessThan(ROUNDS / 20);
     }
 
     @Test

@@ -45,7 +45,7 @@ class MessagePackTimesTest {
         "d6ff 0000",
         "d601 00000001",
     })
-    void whatIsNoTimeIsRefused(String hex) {
+    void anInvalidTimestampIsRefused(String hex) {
         assertThatExceptionOfType(Malformed.class).isThrownBy(() -> json(hex));
     }
 

@@ -120,7 +120,7 @@ class ProtobufJsonTest {
                 "Times | {'mask':'user.displayName,id'} | {'mask':['user.display_name','id']}",
                 "Times | {'size':18446744073709551615} | {'size':-1}"
             })
-    void timesMasksAndLargeNumbersAreThoseOfProtobufOutside(String shape, String out, String in) {
+    void durationsMasksAndUnsignedNumbersUseProtobufsMapping(String shape, String out, String in) {
         assertThat(read(shape, out.replace('\'', '"'))).isEqualTo(in.replace('\'', '"'));
         assertThat(written(shape, in.replace('\'', '"'))).isEqualTo(out.replace('\'', '"'));
     }
@@ -170,7 +170,7 @@ class ProtobufJsonTest {
                 "Wrapped | null | {'value':null}",
                 "Times | {'mask':['user.display_name']} | {'mask':'user.displayName'}"
             })
-    void librariesOfProtobufGetNothingThatTheyRefuse(String shape, String in, String out) {
+    void theExactCodecWritesWhatProtobufLibrariesAccept(String shape, String in, String out) {
         var exact = Encodings.exactProtobufJson();
         var json = exact.fromJson(shape(shape), bytes(in.replace('\'', '"')));
         assertThat(new String(json, UTF_8)).isEqualTo(out.replace('\'', '"'));
@@ -196,11 +196,11 @@ class ProtobufJsonTest {
         for (var shape : List.of("Parcel", "Times", "Owner", "Ids", "Marks", "Wrapped")) {
             var random = new SplittableRandom(7);
             for (int i = 0; i < 5_000; i++) {
-                var spoiled = bytes(json.replace('\'', '"'));
-                spoiled[random.nextInt(spoiled.length)] = (byte) random.nextInt(256);
-                var from = random.nextInt(spoiled.length);
-                spoiled[from] = "{}[]\":,0null-".getBytes(UTF_8)[random.nextInt(12)];
-                assertThat(codec.toJson(shape(shape), spoiled)).isNotNull();
+                var corrupted = bytes(json.replace('\'', '"'));
+                corrupted[random.nextInt(corrupted.length)] = (byte) random.nextInt(256);
+                var from = random.nextInt(corrupted.length);
+                corrupted[from] = "{}[]\":,0null-".getBytes(UTF_8)[random.nextInt(12)];
+                assertThat(codec.toJson(shape(shape), corrupted)).isNotNull();
             }
         }
         var far = "{\"at\":{\"seconds\":-9223372036854775808}}";

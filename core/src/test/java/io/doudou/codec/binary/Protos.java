@@ -247,12 +247,13 @@ final class Protos {
     private static One single(FieldShape field, FieldDescriptor target, Random random, int depth) {
         return switch (field.kind()) {
             case BOOL -> plain(random.nextBoolean());
-            case INT32, SINT32, SFIXED32 -> plain((int) whole(random, Integer.SIZE));
+            case INT32, SINT32, SFIXED32 -> plain((int) randomInteger(random, Integer.SIZE));
             case UINT32, FIXED32 -> {
-                int value = (int) whole(random, Integer.SIZE);
+                int value = (int) randomInteger(random, Integer.SIZE);
                 yield new One(Integer.toUnsignedString(value), value);
             }
-            case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> plain(whole(random, Long.SIZE));
+            case INT64, UINT64, SINT64, FIXED64, SFIXED64 ->
+                    plain(randomInteger(random, Long.SIZE));
             case FLOAT -> plain(random.nextInt(3) == 0 ? 0f : (float) random.nextGaussian());
             case DOUBLE -> plain(random.nextInt(3) == 0 ? -0d : random.nextGaussian() * 1e300);
             case STRING -> text(random);
@@ -284,7 +285,7 @@ final class Protos {
     }
 
     /** A number of random bit length, so that every varint length occurs. */
-    private static long whole(Random random, int bits) {
+    private static long randomInteger(Random random, int bits) {
         var value = random.nextLong() >>> random.nextInt(Long.SIZE);
         var fitting = bits == Long.SIZE ? value : (long) (int) value;
         return random.nextBoolean() ? fitting : -fitting;

@@ -21,7 +21,7 @@ record Backlog(
 
     static final Backlog NONE = new Backlog(0, Optional.empty(), 0, Optional.empty(), "");
 
-    Backlog because(String reason) {
+    Backlog withFailure(String reason) {
         return new Backlog(waiting, oldest, failing, nextAttempt, reason);
     }
 }

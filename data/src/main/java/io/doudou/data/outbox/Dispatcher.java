@@ -40,10 +40,10 @@ final class Dispatcher implements AutoCloseable {
     private static final int EVENTS_MAX = 100;
 
     /** How long a round keeps its rows locked for the broker before it leaves events behind. */
-    private static final Duration MOMENT = Duration.ofSeconds(1);
+    private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
-    private static final Duration COUNT_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
 
     private final Database database;
     private final OutboxTable table;
@@ -70,8 +70,8 @@ final class Dispatcher implements AutoCloseable {
     private long leasedNanos;
     private long countedNanos;
     private boolean isCounted;
-    private boolean isBrokerAway;
-    private boolean isDatabaseAway;
+    private boolean isBrokerUnavailable;
+    private boolean isDatabaseUnavailable;
 
     Dispatcher(Database database, OutboxTable table, Broker broker, Ticker ticker) {
         this.database = database;
@@ -79,7 +79,7 @@ final class Dispatcher implements AutoCloseable {
         this.broker = broker;
         this.ticker = ticker;
         this.leasedNanos = ticker.nanos();
-        this.countedNanos = ticker.nanos() - COUNT_AGAIN.toNanos();
+        this.countedNanos = ticker.nanos() - COUNT_INTERVAL.toNanos();
         this.workers = new Workers(ticker);
         this.worker = workers.create("outbox", this::work);
     }
@@ -95,15 +95,17 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Waits until the table exists; it is created as soon as the database is reachable. */
-    void awaitTable(Duration atMost) {
+    void awaitTable(Duration timeout) {
         if (isReady) {
             return;
         }
-        long end = ticker.nanos() + atMost.toNanos();
+        long deadline = ticker.nanos() + timeout.toNanos();
         synchronized (this) {
             try {
-                for (long left = 1; !isReady && left > 0; left = millisUntil(end)) {
-                    wait(left);
+                for (long remaining = 1;
+                        !isReady && remaining > 0;
+                        remaining = millisUntil(deadline)) {
+                    wait(remaining);
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
@@ -111,27 +113,27 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private long millisUntil(long end) {
-        return Duration.ofNanos(end - ticker.nanos()).toMillis();
+    private long millisUntil(long deadline) {
+        return Duration.ofNanos(deadline - ticker.nanos()).toMillis();
     }
 
     /** Delivers the pending events and stops, waiting at most this long. */
-    void finish(Duration atMost) {
-        long end = ticker.nanos() + atMost.toNanos();
+    void finish(Duration timeout) {
+        long deadline = ticker.nanos() + timeout.toNanos();
         synchronized (this) {
             isLastRound = true;
             notifyAll();
         }
-        join(atMost);
-        awaitLeftBehind(end);
+        join(timeout);
+        awaitLeftBehind(deadline);
     }
 
-    private synchronized void awaitLeftBehind(long end) {
+    private synchronized void awaitLeftBehind(long deadline) {
         try {
-            for (long left = millisUntil(end);
-                    !leftBehind.isEmpty() && left > 0;
-                    left = millisUntil(end)) {
-                wait(left);
+            for (long remaining = millisUntil(deadline);
+                    !leftBehind.isEmpty() && remaining > 0;
+                    remaining = millisUntil(deadline)) {
+                wait(remaining);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -147,14 +149,14 @@ final class Dispatcher implements AutoCloseable {
         closed = true;
         wake();
         deliveries.forEach(LaneDelivery::cancel);
-        join(LOOK_AGAIN);
-        awaitLeftBehind(ticker.nanos() + LOOK_AGAIN.toNanos());
+        join(POLL_INTERVAL);
+        awaitLeftBehind(ticker.nanos() + POLL_INTERVAL.toNanos());
         worker.close();
     }
 
-    private void join(Duration atMost) {
+    private void join(Duration timeout) {
         try {
-            worker.join(atMost);
+            worker.join(timeout);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -181,7 +183,7 @@ final class Dispatcher implements AutoCloseable {
         try {
             prepare();
             boolean hasFailed = deliver();
-            count(hasFailed);
+            refreshBacklog(hasFailed);
             databaseRecovered();
         } catch (DatabaseUnavailable | OutcomeUnknown | TransactionConflict failure) {
             databaseFailed(failure);
@@ -202,15 +204,15 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void databaseRecovered() {
-        if (isDatabaseAway) {
-            isDatabaseAway = false;
+        if (isDatabaseUnavailable) {
+            isDatabaseUnavailable = false;
             LOG.log(Level.INFO, "the outbox has resumed delivering events");
         }
     }
 
     private void databaseFailed(RuntimeException failure) {
-        if (!isDatabaseAway && !isClosed()) {
-            isDatabaseAway = true;
+        if (!isDatabaseUnavailable && !isClosed()) {
+            isDatabaseUnavailable = true;
             LOG.log(
                     Level.WARNING,
                     "the outbox cannot deliver events until the database is" + " available",
@@ -233,7 +235,7 @@ final class Dispatcher implements AutoCloseable {
         boolean hasFailed = false;
         boolean isMoreLikely = true;
         while (isMoreLikely && !closed) {
-            lease();
+            renewLeases();
             int max = EVENTS_MAX - leftBehind.size();
             var attempts = max > 0 ? table.take(max, this::deliver) : List.<Attempt>of();
             boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
@@ -255,8 +257,8 @@ final class Dispatcher implements AutoCloseable {
         };
     }
 
-    private void lease() {
-        if (!leftBehind.isEmpty() && ticker.nanos() - leasedNanos >= LOOK_AGAIN.toNanos()) {
+    private void renewLeases() {
+        if (!leftBehind.isEmpty() && ticker.nanos() - leasedNanos >= POLL_INTERVAL.toNanos()) {
             table.lease(List.copyOf(leftBehind));
             leasedNanos = ticker.nanos();
         }
@@ -267,20 +269,21 @@ final class Dispatcher implements AutoCloseable {
                 events.stream()
                         .collect(groupingBy(StoredEvent::lane, LinkedHashMap::new, toList()));
         var done = new CountDownLatch(lanes.size());
-        var begun = new ArrayList<LaneDelivery>();
+        var started = new ArrayList<LaneDelivery>();
         for (var lane : lanes.values()) {
-            var delivery = new LaneDelivery(lane, this::deliver, leftBehind, this::noteLate, done);
-            begun.add(delivery);
+            var delivery =
+                    new LaneDelivery(lane, this::deliver, leftBehind, this::recordLate, done);
+            started.add(delivery);
             deliveries.add(delivery);
             Thread.ofVirtual().name("doudou-outbox-delivery").start(() -> run(delivery));
         }
         try {
-            done.await(MOMENT.toMillis(), TimeUnit.MILLISECONDS);
+            done.await(ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             // The delivered events must still be removed from the table.
             closed = true;
         }
-        return begun.stream().flatMap(delivery -> delivery.outcomes().stream()).toList();
+        return started.stream().flatMap(delivery -> delivery.outcomes().stream()).toList();
     }
 
     private void run(LaneDelivery delivery) {
@@ -294,9 +297,9 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void noteLate(Attempt attempt) {
+    private void recordLate(Attempt attempt) {
         try {
-            table.noteLate(attempt);
+            table.recordLate(attempt);
             if (attempt.isFailed() && attempt.event().attempts() == 0) {
                 warn(attempt.event(), attempt.failure());
             }
@@ -333,14 +336,14 @@ final class Dispatcher implements AutoCloseable {
 
     /** Logs each failing event once, and a broker outage once for all events. */
     private void report(List<Attempt> attempts, boolean isSomeDelivered) {
-        if (isSomeDelivered && isBrokerAway) {
-            isBrokerAway = false;
+        if (isSomeDelivered && isBrokerUnavailable) {
+            isBrokerUnavailable = false;
             LOG.log(Level.INFO, "the broker accepts outbox events again");
         }
         for (var attempt : attempts) {
-            if (attempt.isFailed() && attempt.event().attempts() == 0 && !isBrokerAway) {
+            if (attempt.isFailed() && attempt.event().attempts() == 0 && !isBrokerUnavailable) {
                 warn(attempt.event(), attempt.failure());
-                isBrokerAway = !isSomeDelivered;
+                isBrokerUnavailable = !isSomeDelivered;
             }
         }
     }
@@ -354,11 +357,11 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Refreshes the backlog; at most once a second while all deliveries succeed. */
-    private void count(boolean hasFailed) {
+    private void refreshBacklog(boolean hasFailed) {
         isCounted =
                 hasFailed
                         || backlog.failing() > 0
-                        || ticker.nanos() - countedNanos >= COUNT_AGAIN.toNanos();
+                        || ticker.nanos() - countedNanos >= COUNT_INTERVAL.toNanos();
         if (isCounted) {
             backlog = table.backlog();
             countedNanos = ticker.nanos();
@@ -366,12 +369,12 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void awaitWork() throws InterruptedException {
-        long end = ticker.nanos() + pause().toNanos();
+        long deadline = ticker.nanos() + pause().toNanos();
         synchronized (this) {
-            for (long left = millisUntil(end);
-                    !isWoken && !isLastRound && left > 0;
-                    left = millisUntil(end)) {
-                wait(left);
+            for (long remaining = millisUntil(deadline);
+                    !isWoken && !isLastRound && remaining > 0;
+                    remaining = millisUntil(deadline)) {
+                wait(remaining);
             }
             isWoken = false;
         }
@@ -379,11 +382,11 @@ final class Dispatcher implements AutoCloseable {
 
     private Duration pause() {
         if (!isCounted) {
-            return COUNT_AGAIN;
+            return COUNT_INTERVAL;
         }
         return backlog.nextAttempt()
                 .map(next -> Duration.between(ticker.now(), next))
-                .filter(until -> until.compareTo(LOOK_AGAIN) < 0)
-                .orElse(LOOK_AGAIN);
+                .filter(until -> until.compareTo(POLL_INTERVAL) < 0)
+                .orElse(POLL_INTERVAL);
     }
 }

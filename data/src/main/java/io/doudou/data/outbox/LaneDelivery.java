@@ -26,7 +26,7 @@ final class LaneDelivery implements Runnable {
     // Guarded by this.
     private final List<Attempt> attempts = new ArrayList<>();
     private @Nullable Thread publishing;
-    private boolean isLeft;
+    private boolean isLeftBehind;
     private boolean isCancelled;
 
     /**
@@ -54,7 +54,7 @@ final class LaneDelivery implements Runnable {
         try {
             for (var event : events) {
                 var attempt = publish(event);
-                if (!isNoted(attempt)) {
+                if (!tryRecord(attempt)) {
                     lateOutcome.accept(attempt);
                     return;
                 }
@@ -82,8 +82,8 @@ final class LaneDelivery implements Runnable {
         }
     }
 
-    private synchronized boolean isNoted(Attempt attempt) {
-        return !isLeft && attempts.add(attempt);
+    private synchronized boolean tryRecord(Attempt attempt) {
+        return !isLeftBehind && attempts.add(attempt);
     }
 
     /** Interrupts the broker; what was not delivered is postponed. */
@@ -97,8 +97,8 @@ final class LaneDelivery implements Runnable {
     /** Returns the outcomes of all events in order, without waiting. */
     synchronized List<Attempt> outcomes() {
         var all = new ArrayList<>(attempts);
-        isLeft = attempts.size() < events.size();
-        if (isLeft) {
+        isLeftBehind = attempts.size() < events.size();
+        if (isLeftBehind) {
             var event = events.get(attempts.size());
             leftBehind.add(event.id());
             all.add(Attempt.leftBehind(event));

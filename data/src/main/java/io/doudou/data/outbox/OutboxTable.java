@@ -100,19 +100,19 @@ final class OutboxTable {
 
     /** Creates the table if it is missing. */
     void create() {
-        if (!isThere()) {
+        if (!exists()) {
             try {
                 Tables.update(database, List.of(DESCRIPTION));
             } catch (DatabaseException failure) {
                 // Another program may have been quicker.
-                if (!isThere()) {
+                if (!exists()) {
                     throw failure;
                 }
             }
         }
     }
 
-    private boolean isThere() {
+    private boolean exists() {
         try {
             query("select count(*) from [doudou_outbox] where [id] < 0", ResultSet::next);
             return true;
@@ -143,7 +143,7 @@ final class OutboxTable {
         long now = ticker.now().toEpochMilli();
         if (database.dialect() == Dialect.SQLITE) {
             var attempts = delivery.apply(lease(max, now));
-            database.transaction(() -> note(attempts, true));
+            database.transaction(() -> recordOutcomes(attempts, true));
             return attempts;
         }
         return database.transaction(
@@ -151,7 +151,7 @@ final class OutboxTable {
                 Transaction.PLAIN.isolated(Isolation.READ_COMMITTED),
                 () -> {
                     var attempts = delivery.apply(lock(max, now));
-                    note(attempts, false);
+                    recordOutcomes(attempts, false);
                     return attempts;
                 });
     }
@@ -190,14 +190,14 @@ final class OutboxTable {
         return events;
     }
 
-    private void note(List<Attempt> attempts, boolean isLeased) {
+    private void recordOutcomes(List<Attempt> attempts, boolean isLeased) {
         delete(attempts.stream().filter(Attempt::isDelivered).toList());
         boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
         for (var attempt : attempts) {
             var event = attempt.event();
             switch (attempt.outcome()) {
                 case DELIVERED -> {}
-                case FAILED -> noteFailure(attempt, isSomeDelivered);
+                case FAILED -> recordFailure(attempt, isSomeDelivered);
                 case LEFT_BEHIND -> {
                     if (!isLeased) {
                         lease(List.of(event.id()));
@@ -221,8 +221,8 @@ final class OutboxTable {
         }
     }
 
-    private void noteFailure(Attempt attempt, boolean isSomeDelivered) {
-        var pause = Pauses.before(attempt.event().attempts() + 1, isSomeDelivered);
+    private void recordFailure(Attempt attempt, boolean isSomeDelivered) {
+        var pause = OutboxBackoff.before(attempt.event().attempts() + 1, isSomeDelivered);
         execute(
                 """
                 update [doudou_outbox] set [attempts] = [attempts] + 1, [failure] = ?,
@@ -234,8 +234,8 @@ final class OutboxTable {
     }
 
     /** Records the late outcome of an event that was left behind. */
-    void noteLate(Attempt attempt) {
-        database.transaction(() -> note(List.of(attempt), true));
+    void recordLate(Attempt attempt) {
+        database.transaction(() -> recordOutcomes(List.of(attempt), true));
     }
 
     /** Hides events from other processes for a while; call again before the lease expires. */
@@ -272,7 +272,7 @@ final class OutboxTable {
                                     instant(row, 4),
                                     "");
                         });
-        return all.failing() == 0 ? all : all.because(firstFailure());
+        return all.failing() == 0 ? all : all.withFailure(firstFailure());
     }
 
     private static Optional<Instant> instant(ResultSet row, int column) throws SQLException {
@@ -304,12 +304,12 @@ final class OutboxTable {
                 });
     }
 
-    private <T> T query(String sql, Reading<T> reading, Object... parameters) {
+    private <T> T query(String sql, RowsReader<T> reader, Object... parameters) {
         return database.jdbc(
                 connection -> {
                     try (var statement = prepare(connection, sql, parameters);
                             var rows = statement.executeQuery()) {
-                        return reading.of(rows);
+                        return reader.of(rows);
                     }
                 });
     }
@@ -334,7 +334,7 @@ final class OutboxTable {
 
     /** Reads the rows of a query. */
     @FunctionalInterface
-    private interface Reading<T> {
+    private interface RowsReader<T> {
         T of(ResultSet rows) throws SQLException;
     }
 }

@@ -3,7 +3,7 @@
  * after it commits.
  *
  * <p>{@link io.doudou.data.outbox.Outbox} is what programs use. {@code OutboxTable} has the SQL,
- * {@code Dispatcher} hands stored events to the broker. Sees {@code data} and {@code data.schema}.
+ * {@code Dispatcher} hands stored events to the broker. Uses {@code data} and {@code data.schema}.
  * Begin with {@code Outbox}.
  */
 @NullMarked

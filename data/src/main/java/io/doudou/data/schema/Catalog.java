@@ -95,7 +95,7 @@ public abstract sealed class Catalog
     }
 
     /** All rows of a query with these texts as its parameters. */
-    final <T> List<T> query(String sql, Reading<T> reading, String... parameters)
+    final <T> List<T> query(String sql, CatalogRowMapper<T> mapper, String... parameters)
             throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
@@ -104,7 +104,7 @@ public abstract sealed class Catalog
             try (var rows = statement.executeQuery()) {
                 var all = new ArrayList<T>();
                 while (rows.next()) {
-                    all.add(reading.of(rows));
+                    all.add(mapper.of(rows));
                 }
                 return all;
             }
@@ -113,7 +113,7 @@ public abstract sealed class Catalog
 
     /** Reads one row. */
     @FunctionalInterface
-    interface Reading<T> {
+    interface CatalogRowMapper<T> {
         T of(ResultSet row) throws SQLException;
     }
 }

@@ -39,11 +39,11 @@ public final class Describer {
         // Only the types are needed, and not every type accepts every default.
         var plain = columns.stream().map(column -> with(column, "", "")).toList();
         var wanted = DesiredTable.table(catalog.dialect(), record(table, plain));
-        var sketch = new TemporaryTables(catalog).of(wanted);
+        var normalized = new TemporaryTables(catalog).of(wanted);
         for (int i = 0; i < columns.size(); i++) {
-            var is = table.columns().get(i);
-            if (!sketch.columns().get(i).type().equals(is.type())) {
-                columns.set(i, with(columns.get(i), is.type(), columns.get(i).options()));
+            var actual = table.columns().get(i);
+            if (!normalized.columns().get(i).type().equals(actual.type())) {
+                columns.set(i, with(columns.get(i), actual.type(), columns.get(i).options()));
             }
         }
         return record(table, columns);
@@ -72,8 +72,7 @@ public final class Describer {
         var type = TYPE.matcher(column.type());
         var name = type.matches() ? withZone(type) : column.type();
         var sizes = type.matches() && type.group(2) != null ? numbers(type.group(2)) : new int[0];
-        boolean isUnsigned =
-                column.type().contains("unsigned") && !isLongNumberOfRow(table, column);
+        boolean isUnsigned = column.type().contains("unsigned") && !isBigintKey(table, column);
         var kind = kind(name, sizes, isUnsigned);
         var options = new ArrayList<String>();
         if (!column.fallback().isEmpty()) {
@@ -99,7 +98,7 @@ public final class Describer {
     }
 
     /** A generated or foreign {@code bigint} key fits a {@code long}, even if it is unsigned. */
-    private static boolean isLongNumberOfRow(TableDefinition table, ColumnDefinition column) {
+    private static boolean isBigintKey(TableDefinition table, ColumnDefinition column) {
         return column.type().startsWith("bigint")
                 && (column.generated()
                         || table.foreignKeys().stream()

@@ -17,7 +17,7 @@ public record ForeignKeyDefinition(
     }
 
     /** Whether both are equivalent, ignoring their names. */
-    boolean demandsTheSame(ForeignKeyDefinition other) {
+    boolean isEquivalent(ForeignKeyDefinition other) {
         return String.join(",", columns).equalsIgnoreCase(String.join(",", other.columns))
                 && table.equalsIgnoreCase(other.table)
                 && String.join(",", referenced).equalsIgnoreCase(String.join(",", other.referenced))

@@ -16,7 +16,7 @@ public record IndexDefinition(String name, boolean unique, List<String> columns)
     }
 
     /** Whether both are equivalent, ignoring their names. */
-    boolean doesTheSame(IndexDefinition other) {
+    boolean isEquivalent(IndexDefinition other) {
         return unique == other.unique && lowered(columns).equals(lowered(other.columns));
     }
 

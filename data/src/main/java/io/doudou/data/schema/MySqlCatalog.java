@@ -17,7 +17,7 @@ import java.util.Set;
 final class MySqlCatalog extends Catalog {
 
     /** The words that can follow the type of a column. */
-    private static final Set<String> BEHIND_TYPE =
+    private static final Set<String> AFTER_TYPE =
             Set.of(
                     "NOT",
                     "NULL",
@@ -110,7 +110,7 @@ final class MySqlCatalog extends Catalog {
     private static ColumnDefinition column(List<String> words) {
         int at = 1;
         var type = new StringBuilder();
-        while (at < words.size() && !BEHIND_TYPE.contains(words.get(at))) {
+        while (at < words.size() && !AFTER_TYPE.contains(words.get(at))) {
             var word = words.get(at++);
             type.append(type.isEmpty() || word.startsWith("(") ? "" : " ").append(word);
         }

@@ -31,7 +31,7 @@ public final class Planner {
     private final List<Change> changes = new ArrayList<>();
     private final List<Change> references = new ArrayList<>();
     private final List<Change> drops = new ArrayList<>();
-    private final List<String> left = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
 
     /** The tables that the records' foreign keys refer to. */
@@ -78,7 +78,7 @@ public final class Planner {
         all.addAll(changes);
         all.addAll(references);
         all.addAll(drops);
-        return new Plan(all, left, obstacles);
+        return new Plan(all, skipped, obstacles);
     }
 
     private void plan(TableDefinition wanted) throws SQLException {
@@ -87,8 +87,8 @@ public final class Planner {
             var old = oldName(wanted.name());
             found = old.isEmpty() ? found : catalog.read(old);
             if (found.isPresent()) {
-                var words = "rename the table " + old + " to " + wanted.name();
-                renames.add(Change.of(words, ddl.renameTable(old, wanted.name())));
+                var description = "rename the table " + old + " to " + wanted.name();
+                renames.add(Change.of(description, ddl.renameTable(old, wanted.name())));
             }
         }
         if (found.isPresent()) {
@@ -117,15 +117,15 @@ public final class Planner {
 
     private void addIndex(TableDefinition wanted, IndexDefinition index) {
         var columns = String.join(", ", index.columns());
-        var words =
+        var description =
                 "create the index %s on %s (%s)".formatted(index.name(), wanted.name(), columns);
-        changes.add(Change.of(words, ddl.createIndex(wanted.name(), index)));
+        changes.add(Change.of(description, ddl.createIndex(wanted.name(), index)));
     }
 
     private void addForeignKey(TableDefinition wanted, ForeignKeyDefinition key) {
         var columns = String.join(", ", key.columns());
-        var words = "let %s.%s refer to %s".formatted(wanted.name(), columns, key.table());
-        references.add(Change.of(words, ddl.addForeignKey(wanted.name(), key)));
+        var description = "let %s.%s refer to %s".formatted(wanted.name(), columns, key.table());
+        references.add(Change.of(description, ddl.addForeignKey(wanted.name(), key)));
     }
 
     /** Plans the renames of a table's columns, and returns the renamed definition. */
@@ -137,7 +137,7 @@ public final class Planner {
                 columns.add(column);
             } else {
                 columns.add(column.named(other));
-                var words =
+                var description =
                         "rename the column "
                                 + column.name()
                                 + " of "
@@ -145,7 +145,7 @@ public final class Planner {
                                 + " to "
                                 + other;
                 var sql = ddl.renameColumn(wanted.name(), column.name(), other);
-                renames.add(Change.of(words, sql));
+                renames.add(Change.of(description, sql));
             }
         }
         return new TableDefinition(
@@ -161,29 +161,30 @@ public final class Planner {
 
     private void change(TableDefinition stored, TableDefinition wanted) throws SQLException {
         var found = renamed(stored, wanted);
-        var sketch = new TemporaryTables(catalog).of(wanted);
+        var normalized = new TemporaryTables(catalog).of(wanted);
         if (!String.join(",", found.key()).equalsIgnoreCase(String.join(",", wanted.key()))) {
-            var is = String.join(", ", found.key());
-            var be = String.join(", ", wanted.key());
+            var actual = String.join(", ", found.key());
+            var desired = String.join(", ", wanted.key());
             obstacles.add(
                     "the primary key of %s is (%s), and the record says (%s): change it by hand"
-                            .formatted(wanted.name(), is, be));
+                            .formatted(wanted.name(), actual, desired));
         }
-        if (catalog instanceof SqliteCatalog sqlite && needsRebuild(found, sketch)) {
+        if (catalog instanceof SqliteCatalog sqlite && needsRebuild(found, normalized)) {
             boolean getsReference = referenced.stream().anyMatch(wanted.name()::equalsIgnoreCase);
             rebuild(found, wanted, new SqliteRebuild(sqlite, stored.name(), getsReference));
             return;
         }
         for (var column : wanted.columns()) {
-            change(found, column, sketch.column(column.name()).orElseThrow());
+            change(found, column, normalized.column(column.name()).orElseThrow());
         }
         if (hasComments() && !found.comment().equals(wanted.comment())) {
-            var words = "change the comment of " + wanted.name();
-            changes.add(Change.of(words, ddl.commentOnTable(wanted.name(), wanted.comment())));
+            var description = "change the comment of " + wanted.name();
+            changes.add(
+                    Change.of(description, ddl.commentOnTable(wanted.name(), wanted.comment())));
         }
         changeIndexes(found, wanted);
         changeForeignKeys(found, wanted);
-        changeChecks(found, wanted, sketch);
+        changeChecks(found, wanted, normalized);
         dropColumns(found, wanted);
     }
 
@@ -191,30 +192,34 @@ public final class Planner {
         return catalog.dialect() != Dialect.SQLITE;
     }
 
-    private void change(TableDefinition found, ColumnDefinition wanted, ColumnDefinition sketch) {
+    private void change(
+            TableDefinition found, ColumnDefinition wanted, ColumnDefinition normalized) {
         var old = found.column(wanted.name());
         if (old.isEmpty()) {
             addColumn(found, wanted);
             return;
         }
-        var is = hasComments() ? old.get() : old.get().withComment("");
-        var be = sketch.withComment(hasComments() ? wanted.comment() : "").named(is.name());
-        if (is.equals(be)) {
+        var actual = hasComments() ? old.get() : old.get().withComment("");
+        var desired =
+                normalized.withComment(hasComments() ? wanted.comment() : "").named(actual.name());
+        if (actual.equals(desired)) {
             return;
         }
         var place = "the column " + wanted.name() + " of " + found.name();
-        var words = "change " + place + ": " + difference(is, be);
-        if (TypeChange.loses(is.type(), be.type()) && found.hasRows() && !terms.allowDrop()) {
-            left.add(words);
+        var description = "change " + place + ": " + difference(actual, desired);
+        if (TypeChange.losesData(actual.type(), desired.type())
+                && found.hasRows()
+                && !terms.allowDrop()) {
+            skipped.add(description);
         } else {
-            changes.add(new Change(words, ddl.changeColumn(found.name(), is, be)));
+            changes.add(new Change(description, ddl.changeColumn(found.name(), actual, desired)));
         }
     }
 
     private void addColumn(TableDefinition found, ColumnDefinition column) {
         if (hasValue(found, column)) {
-            var words = "add the column " + column.name() + " to " + found.name();
-            changes.add(new Change(words, ddl.addColumn(found.name(), column)));
+            var description = "add the column " + column.name() + " to " + found.name();
+            changes.add(new Change(description, ddl.addColumn(found.name(), column)));
         }
     }
 
@@ -230,24 +235,28 @@ public final class Planner {
         return hasOne;
     }
 
-    private static String difference(ColumnDefinition is, ColumnDefinition be) {
+    private static String difference(ColumnDefinition actual, ColumnDefinition desired) {
         var parts = new ArrayList<String>();
-        if (!is.type().equals(be.type())) {
-            parts.add(is.type() + " to " + be.type());
+        if (!actual.type().equals(desired.type())) {
+            parts.add(actual.type() + " to " + desired.type());
         }
-        if (is.nullable() != be.nullable()) {
-            parts.add(be.nullable() ? "may be null" : "may not be null");
+        if (actual.nullable() != desired.nullable()) {
+            parts.add(desired.nullable() ? "may be null" : "may not be null");
         }
-        if (is.generated() != be.generated()) {
-            parts.add(be.generated() ? "generated by the database" : "no longer generated");
+        if (actual.generated() != desired.generated()) {
+            parts.add(desired.generated() ? "generated by the database" : "no longer generated");
         }
-        if (!is.fallback().equals(be.fallback())) {
-            parts.add(be.fallback().isEmpty() ? "no default" : "default " + be.fallback());
+        if (!actual.fallback().equals(desired.fallback())) {
+            parts.add(
+                    desired.fallback().isEmpty() ? "no default" : "default " + desired.fallback());
         }
-        if (!is.onUpdate().equals(be.onUpdate())) {
-            parts.add(be.onUpdate().isEmpty() ? "nothing on update" : "on update " + be.onUpdate());
+        if (!actual.onUpdate().equals(desired.onUpdate())) {
+            parts.add(
+                    desired.onUpdate().isEmpty()
+                            ? "nothing on update"
+                            : "on update " + desired.onUpdate());
         }
-        if (!is.comment().equals(be.comment())) {
+        if (!actual.comment().equals(desired.comment())) {
             parts.add("its comment");
         }
         return String.join(", ", parts);
@@ -255,7 +264,7 @@ public final class Planner {
 
     private void changeIndexes(TableDefinition found, TableDefinition wanted) {
         for (var index : wanted.indexes()) {
-            if (found.indexes().stream().noneMatch(index::doesTheSame)) {
+            if (found.indexes().stream().noneMatch(index::isEquivalent)) {
                 found.indexes().stream()
                         .filter(old -> old.name().equalsIgnoreCase(index.name()))
                         .forEach(old -> dropIndex(changes, found, old));
@@ -268,7 +277,7 @@ public final class Planner {
             if (!isWanted && terms.allowDrop()) {
                 dropIndex(drops, found, old);
             } else if (!isWanted) {
-                left.add("drop the index " + old.name() + " of " + found.name());
+                skipped.add("drop the index " + old.name() + " of " + found.name());
             }
         }
     }
@@ -276,7 +285,7 @@ public final class Planner {
     private static boolean declares(TableDefinition wanted, IndexDefinition old) {
         return wanted.indexes().stream()
                 .anyMatch(
-                        each -> each.doesTheSame(old) || each.name().equalsIgnoreCase(old.name()));
+                        each -> each.isEquivalent(old) || each.name().equalsIgnoreCase(old.name()));
     }
 
     private static boolean declares(TableDefinition wanted, ForeignKeyDefinition old) {
@@ -293,23 +302,24 @@ public final class Planner {
     }
 
     private void dropIndex(List<Change> to, TableDefinition table, IndexDefinition index) {
-        var words = "drop the index " + index.name() + " of " + table.name();
-        to.add(Change.of(words, ddl.dropIndex(table.name(), index)));
+        var description = "drop the index " + index.name() + " of " + table.name();
+        to.add(Change.of(description, ddl.dropIndex(table.name(), index)));
     }
 
     private void changeForeignKeys(TableDefinition found, TableDefinition wanted) {
         for (var key : wanted.foreignKeys()) {
-            if (found.foreignKeys().stream().noneMatch(key::demandsTheSame)) {
+            if (found.foreignKeys().stream().noneMatch(key::isEquivalent)) {
                 for (var old : found.foreignKeys()) {
                     if (old.columns().equals(key.columns())) {
-                        var words = "drop the foreign key " + old.name();
-                        references.add(Change.of(words, ddl.dropForeignKey(found.name(), old)));
+                        var description = "drop the foreign key " + old.name();
+                        references.add(
+                                Change.of(description, ddl.dropForeignKey(found.name(), old)));
                     }
                 }
                 addForeignKey(wanted, key);
             }
         }
-        leaveOrDrop(
+        dropOrSkip(
                 found.foreignKeys(),
                 old -> declares(wanted, old),
                 old -> "drop the foreign key " + old.name() + " of " + found.name(),
@@ -317,24 +327,24 @@ public final class Planner {
     }
 
     private void changeChecks(
-            TableDefinition found, TableDefinition wanted, TableDefinition sketch) {
-        for (int i = 0; i < sketch.checks().size(); i++) {
+            TableDefinition found, TableDefinition wanted, TableDefinition normalized) {
+        for (int i = 0; i < normalized.checks().size(); i++) {
             var check = wanted.checks().get(i);
-            var condition = sketch.checks().get(i).condition();
+            var condition = normalized.checks().get(i).condition();
             var old =
                     found.checks().stream()
                             .filter(each -> each.name().equalsIgnoreCase(check.name()))
                             .findFirst();
             if (old.isPresent() && !old.get().condition().equals(condition)) {
-                var words = "drop the check " + check.name();
-                changes.add(Change.of(words, ddl.dropCheck(found.name(), old.get())));
+                var description = "drop the check " + check.name();
+                changes.add(Change.of(description, ddl.dropCheck(found.name(), old.get())));
             }
             if (old.isEmpty() || !old.get().condition().equals(condition)) {
-                var words = "check that in " + wanted.name() + " " + check.condition();
-                changes.add(Change.of(words, ddl.addCheck(wanted.name(), check)));
+                var description = "check that in " + wanted.name() + " " + check.condition();
+                changes.add(Change.of(description, ddl.addCheck(wanted.name(), check)));
             }
         }
-        leaveOrDrop(
+        dropOrSkip(
                 found.checks(),
                 old -> declares(wanted, old),
                 old -> "drop the check " + old.name() + " of " + found.name(),
@@ -343,7 +353,7 @@ public final class Planner {
 
     private void dropColumns(TableDefinition found, TableDefinition wanted) {
         var of = " of " + found.name();
-        leaveOrDrop(
+        dropOrSkip(
                 found.columns(),
                 old -> wanted.column(old.name()).isPresent(),
                 old -> "drop the column " + old.name() + of + hint(found, wanted, old),
@@ -362,28 +372,30 @@ public final class Planner {
                 .orElse("");
     }
 
-    private <T> void leaveOrDrop(
+    private <T> void dropOrSkip(
             List<T> found,
             Predicate<T> isWanted,
-            Function<T, String> words,
+            Function<T, String> description,
             Function<T, String> sql) {
         for (var old : found) {
             if (!isWanted.test(old)) {
                 if (terms.allowDrop()) {
-                    drops.add(Change.of(words.apply(old), sql.apply(old)));
+                    drops.add(Change.of(description.apply(old), sql.apply(old)));
                 } else {
-                    left.add(words.apply(old));
+                    skipped.add(description.apply(old));
                 }
             }
         }
     }
 
-    private boolean needsRebuild(TableDefinition found, TableDefinition sketch) {
-        return sketch.columns().stream()
+    private boolean needsRebuild(TableDefinition found, TableDefinition normalized) {
+        return normalized.columns().stream()
                 .anyMatch(
-                        be ->
-                                found.column(be.name())
-                                        .filter(is -> !is.named("").equals(be.named("")))
+                        desired ->
+                                found.column(desired.name())
+                                        .filter(
+                                                actual ->
+                                                        !actual.named("").equals(desired.named("")))
                                         .isPresent());
     }
 
@@ -414,8 +426,8 @@ public final class Planner {
                 || !target.checks().equals(wanted.checks())) {
             rebuiltWithUndeclared.add(wanted.name());
         }
-        var words = "rebuild the table " + wanted.name() + " with changed columns";
-        changes.add(new Change(words, rebuild.sql(found, target)));
+        var description = "rebuild the table " + wanted.name() + " with changed columns";
+        changes.add(new Change(description, rebuild.sql(found, target)));
     }
 
     /** The wanted table and, unless dropping is allowed, the parts that only the found one has. */
@@ -449,12 +461,12 @@ public final class Planner {
     }
 
     private <T> List<T> kept(
-            List<T> wanted, List<T> found, Predicate<T> isWanted, Function<T, String> words) {
+            List<T> wanted, List<T> found, Predicate<T> isWanted, Function<T, String> description) {
         var all = new ArrayList<>(wanted);
         for (var old : found) {
             if (!isWanted.test(old) && !terms.allowDrop()) {
                 all.add(old);
-                left.add(words.apply(old));
+                skipped.add(description.apply(old));
             }
         }
         return all;

@@ -27,7 +27,7 @@ final class TemporaryTables {
             var name = String.format(Locale.ROOT, "sketch_%05d", checks.size());
             checks.add(new CheckDefinition(name, check.condition()));
         }
-        var sketch =
+        var temporary =
                 new TableDefinition(
                         NAME,
                         "",
@@ -37,7 +37,7 @@ final class TemporaryTables {
                         List.of(),
                         checks,
                         false);
-        catalog.execute(ddl.createTemporary(sketch));
+        catalog.execute(ddl.createTemporary(temporary));
         try {
             return catalog.read(NAME).orElseThrow();
         } finally {

@@ -29,7 +29,7 @@ final class TypeChange {
 
     private TypeChange() {}
 
-    static boolean loses(String from, String to) {
+    static boolean losesData(String from, String to) {
         var old = TYPE.matcher(from);
         var wanted = TYPE.matcher(to);
         if (from.equals(to) || !old.matches() || !wanted.matches()) {

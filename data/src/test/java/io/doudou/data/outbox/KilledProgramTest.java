@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 class KilledProgramTest {
 
     @Test
-    void aCommittedEventOutlivesItsProgramAndAnUndoneOneDoesNot() throws Exception {
+    void onlyCommittedEventsSurviveACrash() throws Exception {
         var url = Databases.create(Dialect.POSTGRES);
         var program =
                 new ProcessBuilder(

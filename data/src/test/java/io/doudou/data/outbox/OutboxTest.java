@@ -138,7 +138,7 @@ class OutboxTest {
     }
 
     @Test
-    void anEventThatCannotBeDeliveredHoldsUpItsOwnKeyOnlyAndIsSeen() throws Exception {
+    void aFailingEventBlocksOnlyItsKeyAndIsReported() throws Exception {
         broker.refuse("bad");
         database.transaction(
                 () -> {
@@ -162,8 +162,8 @@ class OutboxTest {
     }
 
     @Test
-    void anEventThatTakesLongHoldsUpItsOwnKeyOnlyAndIsDeliveredOnce() throws Exception {
-        broker.holdUp("slow");
+    void aSlowEventBlocksOnlyItsKeyAndIsDeliveredOnce() throws Exception {
+        broker.block("slow");
         database.transaction(
                 () -> {
                     publish("7", "slow");
@@ -173,7 +173,7 @@ class OutboxTest {
         assertThat(next()).isEqualTo("good");
         publish("8", "later");
         assertThat(next()).isEqualTo("later");
-        broker.goOn();
+        broker.release();
         assertThat(List.of(next(), next())).containsExactly("slow", "behind it");
         awaitWaiting(0);
         assertThat(received).isEmpty();
@@ -191,8 +191,8 @@ class OutboxTest {
     }
 
     @Test
-    void anEventThatIsOnItsWayWhenItsProgramStopsIsDeliveredByTheNextOne() throws Exception {
-        broker.holdUp("slow");
+    void anEventInFlightAtShutdownIsDeliveredAfterRestart() throws Exception {
+        broker.block("slow");
         publish("slow");
         publish("good");
         assertThat(next()).isEqualTo("good");

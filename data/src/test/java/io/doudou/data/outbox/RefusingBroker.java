@@ -17,7 +17,7 @@ final class RefusingBroker implements Broker {
 
     private final Broker broker;
     private final List<String> published = new CopyOnWriteArrayList<>();
-    private final CountDownLatch goesOn = new CountDownLatch(1);
+    private final CountDownLatch released = new CountDownLatch(1);
     private volatile String refused = "";
     private volatile String slow = "";
 
@@ -30,13 +30,13 @@ final class RefusingBroker implements Broker {
         refused = text;
     }
 
-    /** Blocks messages with this text until {@link #goOn} is called. */
-    void holdUp(String text) {
+    /** Blocks messages with this text until {@link #release} is called. */
+    void block(String text) {
         slow = text;
     }
 
-    void goOn() {
-        goesOn.countDown();
+    void release() {
+        released.countDown();
     }
 
     /** The texts of all published messages. */
@@ -50,15 +50,15 @@ final class RefusingBroker implements Broker {
             throw new Unreachable("this broker refuses " + refused);
         }
         if (message.text().equals(slow)) {
-            awaitGoOn();
+            awaitRelease();
         }
         broker.publish(topic, message);
         published.add(message.text());
     }
 
-    private void awaitGoOn() {
+    private void awaitRelease() {
         try {
-            goesOn.await();
+            released.await();
         } catch (InterruptedException stopped) {
             throw new Cancelled("stopped", stopped);
         }

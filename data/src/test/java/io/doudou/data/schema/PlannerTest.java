@@ -272,7 +272,7 @@ class PlannerTest {
                     character varying(50)  | character large object(10) | true
                     """)
     void aTypeLosesDataUnlessItHoldsEveryOldValue(String from, String to, boolean loses) {
-        assertThat(TypeChange.loses(from, to)).isEqualTo(loses);
+        assertThat(TypeChange.losesData(from, to)).isEqualTo(loses);
     }
 
     private static String row(Connection connection) throws SQLException {

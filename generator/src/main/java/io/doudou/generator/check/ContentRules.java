@@ -1,6 +1,6 @@
 package io.doudou.generator.check;
 
-import io.doudou.generator.model.Content;
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
@@ -20,11 +20,12 @@ import java.util.regex.Pattern;
 final class ContentRules {
 
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+(;.*)?");
-    private static final String HOLDERS = "@Content is for byte[], String and InputStream";
+    private static final String RAW_TYPES_MESSAGE =
+            "@Content is for byte[], String and InputStream";
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final Pattern OTHER_TYPE =
+    private static final Pattern ALTERNATIVE_TYPE =
             Pattern.compile("[\\w.-]+/([\\w.*-]+\\+)?(xml|json)|" + Pattern.quote(FORM));
-    private static final Pattern FAMILY = Pattern.compile("[\\w.+-]+/\\*|\\*/\\*");
+    private static final Pattern MEDIA_RANGE = Pattern.compile("[\\w.+-]+/\\*|\\*/\\*");
 
     private final List<Problem> problems = new ArrayList<>();
 
@@ -37,34 +38,34 @@ final class ContentRules {
     }
 
     private void check(Method method) {
-        if (method.givesContent() && (!holdsAll(method.result()) || method.result().nullable())) {
-            add(method.origin(), HOLDERS + ", never null");
+        if (method.returnsRaw() && (!isRawType(method.result()) || method.result().nullable())) {
+            add(method.origin(), RAW_TYPES_MESSAGE + ", never null");
         }
-        if ((method.givesContent() || method.givesTypedNothing())
-                && !isMediaType(method.notes().mediaType())) {
+        if ((method.returnsRaw() || method.returnsEmptyWithType())
+                && !isMediaType(method.settings().mediaType())) {
             add(method.origin(), "@Content needs one media type such as \"image/png\" here");
         }
-        if (method.givesXml() && !isPlain(method)) {
+        if (method.returnsXml() && !isPlain(method)) {
             add(
                     method.origin(),
                     "XML needs a result that can also be JSON, without Created, Reply or"
                             + " @Status(204)");
         }
-        if (method.notes().isMultipart() && method.consumes() != Content.MULTIPART) {
+        if (method.settings().isMultipart() && method.consumes() != BodyKind.MULTIPART) {
             add(method.origin(), "@Multipart is for a method that takes the fields of a form");
         }
         for (var parameter : method.parameters()) {
             if (parameter.place() == Place.BODY) {
-                checkOthers(parameter);
+                checkAlternativeTypes(parameter);
             }
             if (parameter.place() == Place.CONTENT) {
-                if (!holdsAll(parameter.use())) {
-                    add(parameter.origin(), HOLDERS);
+                if (!isRawType(parameter.use())) {
+                    add(parameter.origin(), RAW_TYPES_MESSAGE);
                 }
                 var types = parameter.hints().mediaTypes();
                 if (types.isEmpty()
                         || !isMediaType(types.getFirst())
-                        || !types.stream().allMatch(ContentRules::isTaken)) {
+                        || !types.stream().allMatch(ContentRules::isMediaTypeOrRange)) {
                     add(
                             parameter.origin(),
                             "@Content needs media types, the one that clients send first:"
@@ -91,9 +92,9 @@ final class ContentRules {
     }
 
     /** Checks the media types that a body accepts as alternatives to JSON. */
-    private void checkOthers(Parameter body) {
+    private void checkAlternativeTypes(Parameter body) {
         for (var type : body.hints().mediaTypes().stream().skip(1).toList()) {
-            if (!OTHER_TYPE.matcher(type).matches()) {
+            if (!ALTERNATIVE_TYPE.matcher(type).matches()) {
                 add(body.origin(), "@Body takes forms and XML besides JSON, but not " + type);
             } else if (type.equals(FORM) && !isObject(body.use().value().type())) {
                 add(body.origin(), "a form has named fields: take a record or a Map");
@@ -112,17 +113,17 @@ final class ContentRules {
         return MEDIA_TYPE.matcher(text).matches();
     }
 
-    private static boolean isTaken(String text) {
-        return isMediaType(text) || FAMILY.matcher(text).matches();
+    private static boolean isMediaTypeOrRange(String text) {
+        return isMediaType(text) || MEDIA_RANGE.matcher(text).matches();
     }
 
-    private static boolean holdsAll(TypeUse use) {
+    private static boolean isRawType(TypeUse use) {
         return use.type() instanceof Type.Raw
                 || use.type().is(ScalarKind.BYTES)
                 || use.type().is(ScalarKind.STRING);
     }
 
-    private void add(Origin origin, String sentence) {
-        problems.add(new Problem(origin, sentence));
+    private void add(Origin origin, String message) {
+        problems.add(new Problem(origin, message));
     }
 }

@@ -59,7 +59,7 @@ final class FileRules {
         }
     }
 
-    private void add(Origin origin, String sentence) {
-        problems.add(new Problem(origin, sentence));
+    private void add(Origin origin, String message) {
+        problems.add(new Problem(origin, message));
     }
 }

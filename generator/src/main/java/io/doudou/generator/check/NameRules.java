@@ -49,15 +49,15 @@ final class NameRules {
 
     private void checkChoice(Declaration.ChoiceType choice, Service service) {
         var tags = new HashSet<String>();
-        for (var shape : choice.shapes()) {
-            if (!tags.add(shape.tag())) {
+        for (var variant : choice.variants()) {
+            if (!tags.add(variant.tag())) {
                 problems.add(
                         new Problem(
                                 choice.origin(),
                                 "two records of %s are called %s: give one a @JsonName"
-                                        .formatted(choice.name(), shape.tag())));
+                                        .formatted(choice.name(), variant.tag())));
             }
-            if (service.declaration(shape.type()) instanceof Declaration.RecordType record) {
+            if (service.declaration(variant.type()) instanceof Declaration.RecordType record) {
                 checkDiscriminator(choice, record);
             }
         }

@@ -64,9 +64,9 @@ final class PlaceRules {
     }
 
     private void checkBody(Method method, Parameter parameter, boolean hasBody, boolean hasFile) {
-        boolean isMarked =
+        boolean isDeleteWithBody =
                 method.verb() == Verb.DELETE && !parameter.hints().mediaTypes().isEmpty();
-        if (!method.verb().hasBody() && !isMarked) {
+        if (!method.verb().hasBody() && !isDeleteWithBody) {
             add(
                     parameter,
                     "a %s has no body for %s: serve the method with @Post"
@@ -127,7 +127,7 @@ final class PlaceRules {
         }
     }
 
-    private void add(Parameter parameter, String sentence) {
-        problems.add(new Problem(parameter.origin(), sentence));
+    private void add(Parameter parameter, String message) {
+        problems.add(new Problem(parameter.origin(), message));
     }
 }

@@ -30,7 +30,7 @@ final class RouteRules {
 
     static List<Problem> of(Service service) {
         var rules = new RouteRules();
-        if (service.profile().remote()) {
+        if (service.settings().remote()) {
             service.methods().forEach(each -> rules.checkPath(REMOTE_PATH, each));
         } else {
             service.methods().forEach(each -> rules.checkPath(PATH, each));
@@ -79,9 +79,9 @@ final class RouteRules {
     private void checkClashes(List<Method> methods) {
         var first = new HashMap<String, Method>();
         for (var method : methods) {
-            var shape =
+            var template =
                     VARIABLE.matcher(method.path()).replaceAll("{}").replaceFirst("(?<=.)/$", "");
-            var other = first.putIfAbsent(method.verb() + " " + shape, method);
+            var other = first.putIfAbsent(method.verb() + " " + template, method);
             if (other != null) {
                 var route = method.verb() + " " + method.path();
                 add(
@@ -107,7 +107,7 @@ final class RouteRules {
         return one.verb() == other.verb() && one.path().equals(other.path());
     }
 
-    private void add(Method method, String sentence) {
-        problems.add(new Problem(method.origin(), sentence));
+    private void add(Method method, String message) {
+        problems.add(new Problem(method.origin(), message));
     }
 }

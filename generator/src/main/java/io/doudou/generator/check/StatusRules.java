@@ -19,11 +19,11 @@ final class StatusRules {
     }
 
     private static Optional<Problem> problem(Method method) {
-        return advice(method).map(sentence -> new Problem(method.origin(), sentence));
+        return advice(method).map(message -> new Problem(method.origin(), message));
     }
 
     private static Optional<String> advice(Method method) {
-        int invalid = method.notes().invalidStatus();
+        int invalid = method.settings().invalidStatus();
         if (invalid < 400 || invalid > 499) {
             return Optional.of("@Status(invalid = ...) must be 400 to 499");
         }

@@ -51,7 +51,7 @@ final class StreamRules {
         }
     }
 
-    private void add(Origin origin, String sentence) {
-        problems.add(new Problem(origin, sentence));
+    private void add(Origin origin, String message) {
+        problems.add(new Problem(origin, message));
     }
 }

@@ -5,22 +5,23 @@ import java.util.regex.Pattern;
 
 /**
  * A constraint from a validation annotation, standard or custom. Null passes all but {@link
- * Limit.Given}; whether a value may be null is otherwise decided by {@link TypeUse#nullable}.
+ * Limit.NotNullLimit}; whether a value may be null is otherwise decided by {@link
+ * TypeUse#nullable}.
  *
- * @param rule the message that follows the value's name, such as "must be at most 100"
+ * @param message the message that follows the value's name, such as "must be at most 100"
  */
-public record Constraint(Limit limit, String rule) {
+public record Constraint(Limit limit, String message) {
 
     /** Matches a resource bundle key with its annotation attributes and fallback message. */
     private static final Pattern KEY = Pattern.compile("\\{[^{}|]*\\|([^{}]*)}");
 
     /** The message to use when there is no resource bundle. */
-    public String words() {
-        return KEY.matcher(rule).replaceAll(key -> Matcher.quoteReplacement(key.group(1)));
+    public String fallbackMessage() {
+        return KEY.matcher(message).replaceAll(key -> Matcher.quoteReplacement(key.group(1)));
     }
 
     /** Whether the message refers to a resource bundle key. */
     public boolean hasKey() {
-        return KEY.matcher(rule).find();
+        return KEY.matcher(message).find();
     }
 }

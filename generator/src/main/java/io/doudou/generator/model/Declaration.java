@@ -17,10 +17,11 @@ public sealed interface Declaration {
      * A record.
      *
      * @param arguments its type arguments; empty unless it is generic
-     * @param checked whether it has an explicit canonical constructor, which may reject values
+     * @param hasConstructor whether it has an explicit canonical constructor, which may reject
+     *     values
      * @param invariants constraints on the record as a whole
      * @param closed whether unknown JSON members in requests are rejected
-     * @param members the allowed number of JSON members
+     * @param memberCount the allowed number of JSON members
      * @param xmlName the default name of its XML element
      */
     record RecordType(
@@ -29,10 +30,10 @@ public sealed interface Declaration {
             List<TypeUse> arguments,
             String doc,
             List<Component> components,
-            boolean checked,
+            boolean hasConstructor,
             List<Invariant> invariants,
             boolean closed,
-            Limit.Length members,
+            Limit.Length memberCount,
             String xmlName,
             Origin origin)
             implements Declaration {
@@ -47,7 +48,7 @@ public sealed interface Declaration {
                 List<TypeUse> arguments,
                 String doc,
                 List<Component> components,
-                boolean checked,
+                boolean hasConstructor,
                 Origin origin) {
             this(
                     name,
@@ -55,7 +56,7 @@ public sealed interface Declaration {
                     arguments,
                     doc,
                     components,
-                    checked,
+                    hasConstructor,
                     List.of(),
                     false,
                     ANY_COUNT,
@@ -103,7 +104,7 @@ public sealed interface Declaration {
      * if that name is empty, the record is chosen by the members of the object.
      *
      * @param arguments its type arguments; empty unless it is generic
-     * @param shapes its records, including those of nested sealed interfaces
+     * @param variants its records, including those of nested sealed interfaces
      */
     record ChoiceType(
             String name,
@@ -111,18 +112,18 @@ public sealed interface Declaration {
             List<TypeUse> arguments,
             String doc,
             String discriminator,
-            List<Shape> shapes,
+            List<Variant> variants,
             Origin origin)
             implements Declaration {
 
         public ChoiceType {
             arguments = List.copyOf(arguments);
-            shapes = List.copyOf(shapes);
+            variants = List.copyOf(variants);
         }
 
         /** Whether the record is one of its alternatives. */
         public boolean permits(RecordType record) {
-            return shapes.stream().anyMatch(shape -> shape.type().name().equals(record.name()));
+            return variants.stream().anyMatch(shape -> shape.type().name().equals(record.name()));
         }
     }
 
@@ -131,5 +132,5 @@ public sealed interface Declaration {
      *
      * @param tag the value of the discriminator
      */
-    record Shape(String tag, Type.RecordRef type) {}
+    record Variant(String tag, Type.RecordRef type) {}
 }

@@ -46,17 +46,17 @@ public sealed interface Limit {
     record Distinct() implements Limit {}
 
     /** A time before or after now. */
-    record Moment(boolean past, boolean orPresent) implements Limit {}
+    record PastOrFuture(boolean past, boolean orPresent) implements Limit {}
 
     /** {@code @NotNull} on a record's method; elsewhere {@link TypeUse#nullable} decides. */
-    record Given() implements Limit {}
+    record NotNullLimit() implements Limit {}
 
     /**
      * A custom constraint with its own validator.
      *
      * @param members the explicitly set annotation attributes, as source code by name
      */
-    record Own(JavaName annotation, Map<String, String> members, JavaName validator)
+    record CustomLimit(JavaName annotation, Map<String, String> members, JavaName validator)
             implements Limit {}
 
     /** {@code @AssertTrue} and {@code @AssertFalse}. */

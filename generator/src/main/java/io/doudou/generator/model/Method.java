@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * @param resultDoc the {@code @return} text; empty if absent
  * @param faults the {@code @throws} tags in source order
  * @param thrown the exceptions of the throws clause
- * @param callers the access rule
+ * @param accessRule the access rule
  * @param idempotent whether it is safe to repeat, by HTTP method or by annotation
- * @param notes further settings from annotations
+ * @param settings further settings from annotations
  */
 public record Method(
         String name,
@@ -33,10 +33,10 @@ public record Method(
         String resultDoc,
         List<FaultDoc> faults,
         List<JavaName> thrown,
-        Callers callers,
+        AccessRule accessRule,
         boolean idempotent,
         boolean deprecated,
-        Notes notes,
+        MethodSettings settings,
         Origin origin) {
 
     public Method {
@@ -72,10 +72,10 @@ public record Method(
                 resultDoc,
                 faults,
                 thrown,
-                Callers.UNSAID,
+                AccessRule.UNSAID,
                 idempotent,
                 deprecated,
-                Notes.NONE,
+                MethodSettings.NONE,
                 origin);
     }
 
@@ -110,32 +110,32 @@ public record Method(
     }
 
     /** Whether the response is a stream. */
-    public boolean givesStream() {
+    public boolean returnsStream() {
         return result.type() instanceof Type.StreamOf;
     }
 
     /** Whether the result is sent raw instead of as JSON. */
-    public boolean givesContent() {
-        return !notes.mediaType().isEmpty() && !givesNamedJson() && !givesTypedNothing();
+    public boolean returnsRaw() {
+        return !settings.mediaType().isEmpty() && !returnsCustomJson() && !returnsEmptyWithType();
     }
 
-    /** Whether the method is {@code void} and its empty response has a {@code Content-Type}. */
-    public boolean givesTypedNothing() {
-        return !notes.mediaType().isEmpty()
+    /** Whether the method is {@code void} and its empty response has a {@code BodyKind-Type}. */
+    public boolean returnsEmptyWithType() {
+        return !settings.mediaType().isEmpty()
                 && result.type() instanceof Type.Nothing
                 && success.form() == Success.Form.PLAIN;
     }
 
     /** Whether the result is JSON with a media type of its own: {@code application/hal+json}. */
-    public boolean givesNamedJson() {
+    public boolean returnsCustomJson() {
         boolean isObjectOrList =
                 result.type() instanceof Type.Reference || result.element().isPresent();
-        return notes.mediaType().endsWith("json") && isObjectOrList;
+        return settings.mediaType().endsWith("json") && isObjectOrList;
     }
 
     /** Whether clients may request XML instead of JSON. */
-    public boolean givesXml() {
-        return !notes.xmlType().isEmpty();
+    public boolean returnsXml() {
+        return !settings.xmlType().isEmpty();
     }
 
     /** The request media types that are accepted as alternatives to JSON. */
@@ -147,23 +147,23 @@ public record Method(
     }
 
     /** The kind of request body. */
-    public Content consumes() {
+    public BodyKind consumes() {
         var places = parameters.stream().map(Parameter::place).toList();
         if (places.contains(Place.FILE)) {
-            return Content.MULTIPART;
+            return BodyKind.MULTIPART;
         }
         if (takesStream()) {
-            return Content.ITEMS;
+            return BodyKind.ITEMS;
         }
         if (places.contains(Place.CONTENT)) {
-            return Content.RAW;
+            return BodyKind.RAW;
         }
         if (places.contains(Place.BODY)) {
-            return Content.JSON;
+            return BodyKind.JSON;
         }
         if (!places.contains(Place.FORM)) {
-            return Content.NONE;
+            return BodyKind.NONE;
         }
-        return notes.isMultipart() ? Content.MULTIPART : Content.FORM;
+        return settings.isMultipart() ? BodyKind.MULTIPART : BodyKind.FORM;
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param memberTypes simple names of the types nested in the interface and its parents; they shadow
  *     imports in an implementing class
  * @param options the processor options
- * @param profile the interface-level settings
+ * @param settings the interface-level settings
  */
 public record Service(
         JavaName javaName,
@@ -27,7 +27,7 @@ public record Service(
         List<Declaration> declarations,
         Set<String> memberTypes,
         Options options,
-        Profile profile,
+        InterfaceSettings settings,
         Origin origin) {
 
     /** A service without interface-level settings. */
@@ -48,7 +48,7 @@ public record Service(
                 declarations,
                 memberTypes,
                 options,
-                Profile.NONE,
+                InterfaceSettings.NONE,
                 origin);
     }
 

@@ -8,7 +8,7 @@ import javax.lang.model.element.TypeElement;
 /** Suggests a replacement for a type that cannot be serialized. */
 final class Advice {
 
-    private static final Map<String, String> INSTEAD =
+    private static final Map<String, String> REPLACEMENTS =
             Map.ofEntries(
                     Map.entry("java.lang.Object", "a record, or a sealed interface of records"),
                     Map.entry("java.lang.Number", "BigDecimal"),
@@ -52,10 +52,10 @@ final class Advice {
     private Advice() {}
 
     static String on(TypeElement type) {
-        var instead = INSTEAD.get(type.getQualifiedName().toString());
+        var replacement = REPLACEMENTS.get(type.getQualifiedName().toString());
         return type.getQualifiedName()
                 + " cannot be serialized: write "
-                + (instead != null ? instead : ofKind(type.getKind()));
+                + (replacement != null ? replacement : ofKind(type.getKind()));
     }
 
     private static String ofKind(ElementKind kind) {

@@ -70,7 +70,7 @@ final class Annotations {
     }
 
     /** Replaces each container of a repeated constraint with the constraints in it. */
-    static List<AnnotationMirror> unpacked(List<? extends AnnotationMirror> annotations) {
+    static List<AnnotationMirror> expandRepeated(List<? extends AnnotationMirror> annotations) {
         var all = new ArrayList<AnnotationMirror>();
         for (var annotation : annotations) {
             var repeated = repeatedConstraints(annotation);

@@ -37,9 +37,9 @@ record ColumnAttributes(
                 (String) annotations.value(column, "name"),
                 (boolean) annotations.value(column, "insertable"),
                 (boolean) annotations.value(column, "updatable"),
-                given(column, "length"),
-                given(column, "precision"),
-                given(column, "scale"),
+                explicitValue(column, "length"),
+                explicitValue(column, "precision"),
+                explicitValue(column, "scale"),
                 isLarge,
                 (boolean) annotations.value(column, "unique"),
                 (String) annotations.value(column, "comment"),
@@ -55,7 +55,7 @@ record ColumnAttributes(
     }
 
     /** An explicitly set number; the annotation's default does not count. */
-    private static int given(AnnotationMirror column, String member) {
+    private static int explicitValue(AnnotationMirror column, String member) {
         return column.getElementValues().entrySet().stream()
                 .filter(entry -> entry.getKey().getSimpleName().contentEquals(member))
                 .map(entry -> (Integer) entry.getValue().getValue())

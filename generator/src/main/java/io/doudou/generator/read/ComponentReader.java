@@ -30,19 +30,19 @@ final class ComponentReader {
     static final String OMIT_NULL = "io.doudou.service.OmitNull";
     private static final String OTHER_MEMBERS = "io.doudou.service.OtherMembers";
 
-    private static final Set<String> GIVEN =
+    private static final Set<String> NON_NULL_CONSTRAINTS =
             Set.of(
                     "jakarta.validation.constraints.NotNull",
                     "jakarta.validation.constraints.NotEmpty",
                     "jakarta.validation.constraints.NotBlank");
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final TypeReader types;
     private final HintReader hints;
 
-    ComponentReader(Reading reading, DeclarationReader declarations, TypeReader types) {
-        this.reading = reading;
-        this.hints = new HintReader(reading, declarations);
+    ComponentReader(ReaderContext context, DeclarationReader declarations, TypeReader types) {
+        this.context = context;
+        this.hints = new HintReader(context, declarations);
         this.types = types;
     }
 
@@ -52,7 +52,7 @@ final class ComponentReader {
      * @param site the record's site, with its type arguments
      */
     List<Component> read(TypeElement record, Site site) {
-        var doc = reading.comment(record);
+        var doc = context.comment(record);
         var taken =
                 record.getRecordComponents().stream()
                         .map(this::wireName)
@@ -60,25 +60,25 @@ final class ComponentReader {
         var components = new ArrayList<Component>();
         for (var component : record.getRecordComponents()) {
             var name = component.getSimpleName().toString();
-            var here = reading.sources().siteOf(field(record, component), record, site);
-            var present = annotationsOf(component);
-            var use = loosened(types.read(component.asType(), present, here), present);
-            var read = hints(component, use, here, present);
+            var here = context.sources().siteOf(field(record, component), record, site);
+            var mirrors = annotationsOf(component);
+            var use = withImplicitNull(types.read(component.asType(), mirrors, here), mirrors);
+            var read = hints(component, use, here, mirrors);
             boolean omitsNull =
-                    reading.annotations().has(component, OMIT_NULL)
-                            || reading.annotations().has(record, OMIT_NULL);
+                    context.annotations().has(component, OMIT_NULL)
+                            || context.annotations().has(record, OMIT_NULL);
             var named = xmlNames(component).map(read::inXml).orElse(read);
             var annotated = omitsNull ? named.omittingNull() : named;
-            var wire = reading.annotations().wire(component);
+            var wire = context.annotations().wire(component);
             components.add(
                     new Component(
                             name,
                             wireName(component),
                             otherNames(component, taken),
                             isRequired(use, wire)
-                                    && !isLoose(present)
-                                    && annotated.fallback().isEmpty()
-                                    && !annotated.isSpread(),
+                                    && !isImplicitlyNullable(mirrors)
+                                    && annotated.defaultValue().isEmpty()
+                                    && !annotated.isFlattened(),
                             use,
                             wire,
                             doc.parameter(name),
@@ -92,34 +92,34 @@ final class ComponentReader {
             RecordComponentElement component,
             TypeUse use,
             Site site,
-            List<AnnotationMirror> present) {
-        var annotated = hints.read(present, use, site);
-        if (!reading.annotations().has(component, OTHER_MEMBERS)) {
+            List<AnnotationMirror> mirrors) {
+        var annotated = hints.read(mirrors, use, site);
+        if (!context.annotations().has(component, OTHER_MEMBERS)) {
             return annotated;
         }
         if (use.nullable() || !(use.type() instanceof Type.MapOf)) {
-            reading.refuse(site, "@OtherMembers is for a Map<String, ...> that is never null");
+            context.reportError(site, "@OtherMembers is for a Map<String, ...> that is never null");
             return annotated;
         }
-        return annotated.spread();
+        return annotated.flattened();
     }
 
     /** As in Jackson, null is accepted everywhere unless a constraint requires a value. */
-    private boolean isLoose(List<AnnotationMirror> present) {
-        return reading.options().tolerant()
-                && Annotations.unpacked(present).stream()
+    private boolean isImplicitlyNullable(List<AnnotationMirror> mirrors) {
+        return context.options().tolerant()
+                && Annotations.expandRepeated(mirrors).stream()
                         .map(Annotations::name)
-                        .noneMatch(GIVEN::contains);
+                        .noneMatch(NON_NULL_CONSTRAINTS::contains);
     }
 
-    private TypeUse loosened(TypeUse use, List<AnnotationMirror> present) {
+    private TypeUse withImplicitNull(TypeUse use, List<AnnotationMirror> mirrors) {
         boolean mayBeNull =
                 switch (use.type()) {
                     case Type.Scalar scalar -> !scalar.primitive();
                     case Type.Reference _, Type.Anything _ -> true;
                     default -> false;
                 };
-        return mayBeNull && isLoose(present)
+        return mayBeNull && isImplicitlyNullable(mirrors)
                 ? new TypeUse(use.type(), true, use.constraints())
                 : use;
     }
@@ -138,7 +138,7 @@ final class ComponentReader {
         var canonical = typeNames(record.getRecordComponents());
         return ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
                 .filter(each -> typeNames(each.getParameters()).equals(canonical))
-                .anyMatch(each -> reading.elements().getOrigin(each) == Elements.Origin.EXPLICIT);
+                .anyMatch(each -> context.elements().getOrigin(each) == Elements.Origin.EXPLICIT);
     }
 
     private static List<String> typeNames(List<? extends Element> elements) {
@@ -159,32 +159,32 @@ final class ComponentReader {
     private String wireName(RecordComponentElement component) {
         var name = component.getSimpleName().toString();
         var derived =
-                switch (reading.options().names()) {
+                switch (context.options().names()) {
                     case CAMEL -> name;
                     case SNAKE -> Cases.toSnake(name);
                 };
-        return reading.annotations().text(component, JSON_NAME).orElse(derived);
+        return context.annotations().text(component, JSON_NAME).orElse(derived);
     }
 
     private Optional<XmlNames> xmlNames(RecordComponentElement component) {
-        return reading.annotations()
+        return context.annotations()
                 .find(component, XML_NAME)
                 .map(each -> xmlNames(component, each));
     }
 
     private XmlNames xmlNames(RecordComponentElement component, AnnotationMirror xml) {
-        var name = (String) reading.annotations().value(xml, "value");
+        var name = (String) context.annotations().value(xml, "value");
         return new XmlNames(
                 name.isEmpty() ? wireName(component) : name,
-                (String) reading.annotations().value(xml, "elements"),
-                (boolean) reading.annotations().value(xml, "attribute"));
+                (String) context.annotations().value(xml, "elements"),
+                (boolean) context.annotations().value(xml, "attribute"));
     }
 
     /** The aliases (other case style, XML name) that no component uses as its primary name. */
     private List<String> otherNames(RecordComponentElement component, Set<String> taken) {
         var name = component.getSimpleName().toString();
         var inJson =
-                reading.annotations().has(component, JSON_NAME)
+                context.annotations().has(component, JSON_NAME)
                         ? Stream.<String>empty()
                         : Stream.of(name, Cases.toSnake(name));
         return Stream.concat(inJson, xmlNames(component).map(XmlNames::name).stream())
@@ -196,7 +196,7 @@ final class ComponentReader {
     /** Components from a {@code .proto} file may omit zero values in JSON, as in protobuf. */
     private boolean isRequired(TypeUse use, Wire wire) {
         boolean mayBeOmitted =
-                (reading.options().omitEmpty() || wire.isFromProto())
+                (context.options().omitEmpty() || wire.isFromProto())
                         && use.constraints().isEmpty()
                         && (hasEmptyValue(use.type())
                                 || (wire.isFromProto() && hasZero(use.type())));

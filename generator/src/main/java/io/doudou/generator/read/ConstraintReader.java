@@ -25,9 +25,9 @@ import javax.lang.model.element.VariableElement;
 final class ConstraintReader {
 
     private static final String PACKAGE = "jakarta.validation.constraints.";
-    private static final Set<String> BESIDE =
+    private static final Set<String> DOUDOU_CONSTRAINTS =
             Set.of("io.doudou.service.MultipleOf", "io.doudou.service.Distinct");
-    private static final Set<ScalarKind> MOMENTS =
+    private static final Set<ScalarKind> TEMPORAL_KINDS =
             Set.of(
                     ScalarKind.INSTANT,
                     ScalarKind.LOCAL_DATE,
@@ -38,17 +38,17 @@ final class ConstraintReader {
 
     private final Annotations annotations;
     private final Problems problems;
-    private final OwnConstraint own;
+    private final CustomConstraintReader customReader;
 
-    ConstraintReader(Reading reading) {
-        this.annotations = reading.annotations();
-        this.problems = reading.problems();
-        this.own = new OwnConstraint(annotations);
+    ConstraintReader(ReaderContext context) {
+        this.annotations = context.annotations();
+        this.problems = context.problems();
+        this.customReader = new CustomConstraintReader(annotations);
     }
 
     /** The constraints among the annotations of one use of {@code type}; each only once. */
-    List<Constraint> read(List<AnnotationMirror> present, Type type, Site site) {
-        return Annotations.unpacked(present).stream()
+    List<Constraint> read(List<AnnotationMirror> mirrors, Type type, Site site) {
+        return Annotations.expandRepeated(mirrors).stream()
                 .flatMap(each -> read(each, type, site))
                 .distinct()
                 .toList();
@@ -59,22 +59,23 @@ final class ConstraintReader {
         if (name.startsWith(PACKAGE)) {
             return readOne(annotation, name.substring(PACKAGE.length()), type, site).stream();
         }
-        if (BESIDE.contains(name)) {
-            return fitting(annotation, name.substring(name.lastIndexOf('.') + 1), type, site)
-                    .map(limit -> new Constraint(limit, Rules.sentence(limit, type)))
+        if (DOUDOU_CONSTRAINTS.contains(name)) {
+            return applicableLimit(
+                    annotation, name.substring(name.lastIndexOf('.') + 1), type, site)
+                    .map(limit -> new Constraint(limit, StandardMessages.of(limit, type)))
                     .stream();
         }
         return annotations.has(Annotations.type(annotation), "jakarta.validation.Constraint")
-                ? own(annotation, type, site)
+                ? readCustom(annotation, type, site)
                 : Stream.empty();
     }
 
     /** Reads a custom constraint: the constraints that it is composed of, and its validator. */
-    private Stream<Constraint> own(AnnotationMirror annotation, Type type, Site site) {
-        List<AnnotationMirror> present =
+    private Stream<Constraint> readCustom(AnnotationMirror annotation, Type type, Site site) {
+        List<AnnotationMirror> mirrors =
                 List.copyOf(Annotations.type(annotation).getAnnotationMirrors());
-        var parts = read(present, type, site);
-        var limit = own.read(annotation, type);
+        var parts = read(mirrors, type, site);
+        var limit = customReader.read(annotation, type);
         if (limit.isEmpty() && parts.isEmpty()) {
             problems.add(site, unknown(Annotations.name(annotation)));
         }
@@ -83,7 +84,7 @@ final class ConstraintReader {
         }
         return Stream.concat(
                 parts.stream(),
-                limit.map(it -> new Constraint(it, rule(annotation, it, type))).stream());
+                limit.map(it -> new Constraint(it, message(annotation, it, type))).stream());
     }
 
     private boolean hasGroups(AnnotationMirror annotation, Site site) {
@@ -100,15 +101,17 @@ final class ConstraintReader {
         if (name.equals("NotNull") || hasGroups(annotation, site)) {
             return Optional.empty();
         }
-        return fitting(annotation, name, type, site)
-                .map(limit -> new Constraint(limit, rule(annotation, limit, type)));
+        return applicableLimit(annotation, name, type, site)
+                .map(limit -> new Constraint(limit, message(annotation, limit, type)));
     }
 
-    private Optional<Limit> fitting(
+    private Optional<Limit> applicableLimit(
             AnnotationMirror annotation, String name, Type type, Site site) {
         var limit = limit(annotation, name, site);
         if (limit.isPresent() && !fits(limit.get(), type)) {
-            problems.add(site, "@" + name + " limits " + limited(limit.get()) + " only: remove it");
+            problems.add(
+                    site,
+                    "@" + name + " limits " + supportedTypes(limit.get()) + " only: remove it");
             return Optional.empty();
         }
         return limit;
@@ -162,10 +165,10 @@ final class ConstraintReader {
                                     integer(annotation, "fraction"));
                     case "MultipleOf" -> new Limit.MultipleOf(positive(annotation));
                     case "Distinct" -> new Limit.Distinct();
-                    case "Past" -> new Limit.Moment(true, false);
-                    case "PastOrPresent" -> new Limit.Moment(true, true);
-                    case "Future" -> new Limit.Moment(false, false);
-                    case "FutureOrPresent" -> new Limit.Moment(false, true);
+                    case "Past" -> new Limit.PastOrFuture(true, false);
+                    case "PastOrPresent" -> new Limit.PastOrFuture(true, true);
+                    case "Future" -> new Limit.PastOrFuture(false, false);
+                    case "FutureOrPresent" -> new Limit.PastOrFuture(false, true);
                     case "AssertTrue" -> new Limit.Exactly(true);
                     case "AssertFalse" -> new Limit.Exactly(false);
                     default -> null;
@@ -212,10 +215,10 @@ final class ConstraintReader {
             case Limit.Distinct _ -> type instanceof Type.ListOf;
             case Limit.Length _ -> hasLength(type);
             case Limit.NotBlank _, Limit.Matches _, Limit.Email _ -> type.is(ScalarKind.STRING);
-            case Limit.Moment _ ->
-                    type instanceof Type.Scalar scalar && MOMENTS.contains(scalar.kind());
+            case Limit.PastOrFuture _ ->
+                    type instanceof Type.Scalar scalar && TEMPORAL_KINDS.contains(scalar.kind());
             case Limit.Exactly _ -> type.is(ScalarKind.BOOLEAN);
-            case Limit.Given _, Limit.Own _ -> true;
+            case Limit.NotNullLimit _, Limit.CustomLimit _ -> true;
         };
     }
 
@@ -227,19 +230,20 @@ final class ConstraintReader {
                 || type instanceof Type.MapOf;
     }
 
-    private static String limited(Limit limit) {
+    private static String supportedTypes(Limit limit) {
         return switch (limit) {
             case Limit.AtLeast _, Limit.AtMost _, Limit.Digits _, Limit.MultipleOf _ -> "numbers";
             case Limit.Distinct _ -> "lists";
             case Limit.Length _ -> "texts, lists, sets, arrays and maps";
             case Limit.NotBlank _, Limit.Matches _, Limit.Email _ -> "texts";
-            case Limit.Moment _ -> "dates and times";
+            case Limit.PastOrFuture _ -> "dates and times";
             case Limit.Exactly _ -> "booleans";
-            case Limit.Given _, Limit.Own _ -> "everything";
+            case Limit.NotNullLimit _, Limit.CustomLimit _ -> "everything";
         };
     }
 
-    private String rule(AnnotationMirror annotation, Limit limit, Type type) {
-        return new Message(annotations, annotation).text(Rules.sentence(limit, type));
+    private String message(AnnotationMirror annotation, Limit limit, Type type) {
+        return new ConstraintMessage(annotations, annotation)
+                .text(StandardMessages.of(limit, type));
     }
 }

@@ -42,7 +42,7 @@ final class DeclarationReader {
     private static final String NO_OTHER_MEMBERS = "io.doudou.service.NoOtherMembers";
     private static final String IF_UNKNOWN = "io.doudou.service.IfUnknown";
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final TypeReader types;
     private final ComponentReader components;
     private final InvariantReader invariants;
@@ -50,11 +50,11 @@ final class DeclarationReader {
     private final Set<String> taken = new HashSet<>();
     private final Map<String, Declaration> declarations = new TreeMap<>();
 
-    DeclarationReader(Reading reading) {
-        this.reading = reading;
-        this.types = new TypeReader(reading, this);
-        this.components = new ComponentReader(reading, this, types);
-        this.invariants = new InvariantReader(reading, types);
+    DeclarationReader(ReaderContext context) {
+        this.context = context;
+        this.types = new TypeReader(context, this);
+        this.components = new ComponentReader(context, this, types);
+        this.invariants = new InvariantReader(context, types);
     }
 
     TypeReader types() {
@@ -115,7 +115,7 @@ final class DeclarationReader {
         var name = unique(instance, element);
         names.put(instance, name);
         if (name.length() > NAME_MAX) {
-            reading.refuse(site, "this generic type nests itself without end: simplify it");
+            context.reportError(site, "this generic type nests itself without end: simplify it");
         } else {
             declarations.put(name, read.apply(name));
         }
@@ -135,11 +135,11 @@ final class DeclarationReader {
     private String unknown(TypeElement element, Site site) {
         var marked =
                 element.getEnclosedElements().stream()
-                        .filter(each -> reading.annotations().has(each, IF_UNKNOWN))
+                        .filter(each -> context.annotations().has(each, IF_UNKNOWN))
                         .map(each -> each.getSimpleName().toString())
                         .toList();
         if (marked.size() > 1) {
-            reading.refuse(
+            context.reportError(
                     site,
                     element.getSimpleName() + " has @IfUnknown on two constants: keep one of them");
         }
@@ -147,7 +147,7 @@ final class DeclarationReader {
     }
 
     private Declaration.Constant constant(Element constant) {
-        var wire = reading.annotations().wire(constant);
+        var wire = context.annotations().wire(constant);
         var name = constant.getSimpleName().toString();
         return new Declaration.Constant(name, jsonName(constant).orElse(name), wire, doc(constant));
     }
@@ -162,14 +162,14 @@ final class DeclarationReader {
                 components.read(element, site.with(bound(element, arguments))),
                 components.hasOwnConstructor(element),
                 invariants.read(element, site),
-                reading.annotations().has(element, NO_OTHER_MEMBERS),
-                members(element),
-                reading.annotations().text(element, ComponentReader.XML_NAME).orElse(name),
+                context.annotations().has(element, NO_OTHER_MEMBERS),
+                memberCount(element),
+                context.annotations().text(element, ComponentReader.XML_NAME).orElse(name),
                 site.origin());
     }
 
-    private Limit.Length members(TypeElement element) {
-        var annotations = reading.annotations();
+    private Limit.Length memberCount(TypeElement element) {
+        var annotations = context.annotations();
         return annotations
                 .find(element, "io.doudou.service.MemberCount")
                 .map(
@@ -183,9 +183,9 @@ final class DeclarationReader {
     private Declaration readChoice(
             String name, TypeElement element, List<TypeUse> arguments, Site site) {
         // Compilers list permitted subclasses in different orders.
-        var shapes =
-                shapes(element, arguments, site)
-                        .sorted(Comparator.comparing(Declaration.Shape::tag))
+        var variants =
+                variants(element, arguments, site)
+                        .sorted(Comparator.comparing(Declaration.Variant::tag))
                         .toList();
         return new Declaration.ChoiceType(
                 name,
@@ -193,35 +193,36 @@ final class DeclarationReader {
                 arguments,
                 doc(element),
                 jsonName(element).orElse(DISCRIMINATOR),
-                shapes,
+                variants,
                 site.origin());
     }
 
     /** The records of a sealed interface, including those of nested sealed interfaces. */
-    private Stream<Declaration.Shape> shapes(
+    private Stream<Declaration.Variant> variants(
             TypeElement choice, List<TypeUse> arguments, Site site) {
         return choice.getPermittedSubclasses().stream()
                 .map(permitted -> (TypeElement) ((DeclaredType) permitted).asElement())
-                .flatMap(shape -> shapes(shape, choice, arguments, site));
+                .flatMap(variant -> variants(variant, choice, arguments, site));
     }
 
-    private Stream<Declaration.Shape> shapes(
-            TypeElement shape, TypeElement choice, List<TypeUse> arguments, Site site) {
-        var given = argumentsOf(shape, choice, arguments);
+    private Stream<Declaration.Variant> variants(
+            TypeElement variant, TypeElement choice, List<TypeUse> arguments, Site site) {
+        var given = argumentsOf(variant, choice, arguments);
         if (given.isEmpty()) {
             var advice = " has type parameters of its own: give it those of ";
-            reading.refuse(site, shape.getQualifiedName() + advice + choice.getSimpleName());
+            context.reportError(site, variant.getQualifiedName() + advice + choice.getSimpleName());
             return Stream.empty();
         }
-        if (shape.getKind() == ElementKind.RECORD) {
-            var record = record(shape, given.get(), site);
-            return Stream.of(new Declaration.Shape(tag(shape), record));
+        if (variant.getKind() == ElementKind.RECORD) {
+            var record = record(variant, given.get(), site);
+            return Stream.of(new Declaration.Variant(tag(variant), record));
         }
-        if (shape.getKind() == ElementKind.INTERFACE && !shape.getPermittedSubclasses().isEmpty()) {
-            return shapes(shape, given.get(), site);
+        if (variant.getKind() == ElementKind.INTERFACE
+                && !variant.getPermittedSubclasses().isEmpty()) {
+            return variants(variant, given.get(), site);
         }
         var place = " cannot be sent as a " + choice.getSimpleName();
-        reading.refuse(site, shape.getQualifiedName() + place + ": make it a record");
+        context.reportError(site, variant.getQualifiedName() + place + ": make it a record");
         return Stream.empty();
     }
 
@@ -230,23 +231,25 @@ final class DeclarationReader {
      * Ok<V>(V value) implements Result<V>}.
      */
     private static Optional<List<TypeUse>> argumentsOf(
-            TypeElement shape, TypeElement choice, List<TypeUse> arguments) {
+            TypeElement variant, TypeElement choice, List<TypeUse> arguments) {
         var bound = new HashMap<Element, TypeUse>();
-        for (var parent : shape.getInterfaces()) {
+        for (var parent : variant.getInterfaces()) {
             if (parent instanceof DeclaredType declared && declared.asElement().equals(choice)) {
                 bind(declared.getTypeArguments(), arguments, bound);
             }
         }
-        var parameters = shape.getTypeParameters();
+        var parameters = variant.getTypeParameters();
         return bound.keySet().containsAll(parameters)
                 ? Optional.of(parameters.stream().map(bound::get).toList())
                 : Optional.empty();
     }
 
     private static void bind(
-            List<? extends TypeMirror> written, List<TypeUse> given, Map<Element, TypeUse> bound) {
-        for (int i = 0; i < written.size(); i++) {
-            if (written.get(i) instanceof TypeVariable variable) {
+            List<? extends TypeMirror> typeArguments,
+            List<TypeUse> given,
+            Map<Element, TypeUse> bound) {
+        for (int i = 0; i < typeArguments.size(); i++) {
+            if (typeArguments.get(i) instanceof TypeVariable variable) {
                 bound.put(variable.asElement(), given.get(i));
             }
         }
@@ -265,11 +268,11 @@ final class DeclarationReader {
     }
 
     private Optional<String> jsonName(Element element) {
-        return reading.annotations().text(element, ComponentReader.JSON_NAME);
+        return context.annotations().text(element, ComponentReader.JSON_NAME);
     }
 
     private String doc(Element element) {
-        return reading.comment(element).text();
+        return context.comment(element).text();
     }
 
     /**

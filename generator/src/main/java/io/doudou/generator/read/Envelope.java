@@ -30,7 +30,7 @@ final class Envelope {
     }
 
     /** Whether the response has only a status and headers, without a body. */
-    static boolean isNothing(TypeMirror value) {
+    static boolean isVoid(TypeMirror value) {
         return name(value).equals("java.lang.Void");
     }
 

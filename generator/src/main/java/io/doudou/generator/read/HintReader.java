@@ -20,40 +20,41 @@ final class HintReader {
     private static final String EXAMPLE = "io.doudou.service.Example";
     private static final String SWAGGER = "io.swagger.v3.oas.annotations.";
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final DeclarationReader declarations;
 
-    HintReader(Reading reading, DeclarationReader declarations) {
-        this.reading = reading;
+    HintReader(ReaderContext context, DeclarationReader declarations) {
+        this.context = context;
         this.declarations = declarations;
     }
 
     /** Reads the hints of a value, and reports those that do not suit its type. */
-    Hints read(List<AnnotationMirror> present, TypeUse use, Site site) {
-        var fallback = text(present, DEFAULT, "value");
+    Hints read(List<AnnotationMirror> mirrors, TypeUse use, Site site) {
+        var defaultValue = text(mirrors, DEFAULT, "value");
         var example =
-                text(present, EXAMPLE, "value")
-                        .or(() -> text(present, SWAGGER + "media.Schema", "example"))
-                        .or(() -> text(present, SWAGGER + "Parameter", "example"));
-        if (fallback.isEmpty() && example.isEmpty()) {
+                text(mirrors, EXAMPLE, "value")
+                        .or(() -> text(mirrors, SWAGGER + "media.Schema", "example"))
+                        .or(() -> text(mirrors, SWAGGER + "Parameter", "example"));
+        if (defaultValue.isEmpty() && example.isEmpty()) {
             return Hints.NONE;
         }
-        fallback.ifPresent(text -> checkDefault(text, use, site));
+        defaultValue.ifPresent(text -> checkDefault(text, use, site));
         example.ifPresent(text -> check("@Example", text, use.value().type(), site));
-        return new Hints(fallback, example, List.of());
+        return new Hints(defaultValue, example, List.of());
     }
 
-    private Optional<String> text(List<AnnotationMirror> present, String name, String member) {
-        return present.stream()
+    private Optional<String> text(List<AnnotationMirror> mirrors, String name, String member) {
+        return mirrors.stream()
                 .filter(annotation -> Annotations.name(annotation).equals(name))
-                .map(annotation -> (String) reading.annotations().value(annotation, member))
+                .map(annotation -> (String) context.annotations().value(annotation, member))
                 .filter(text -> !text.isEmpty() || name.equals(DEFAULT))
                 .findFirst();
     }
 
     private void checkDefault(String text, TypeUse use, Site site) {
         if (use.nullable()) {
-            reading.refuse(site, "a value with a @Default is never absent: make it non-nullable");
+            context.reportError(
+                    site, "a value with a @Default is never absent: make it non-nullable");
         } else {
             check("@Default", text, use.type(), site);
         }
@@ -65,14 +66,14 @@ final class HintReader {
                     case Type.Scalar scalar -> fits(text, scalar.kind());
                     case Type.EnumRef reference -> isConstant(text, reference);
                     default -> {
-                        reading.refuse(
+                        context.reportError(
                                 site,
                                 annotation + " is only for scalars and enums: remove it here");
                         yield true;
                     }
                 };
         if (!fits) {
-            reading.refuse(site, annotation + " must be a value of the type, but is " + text);
+            context.reportError(site, annotation + " must be a value of the type, but is " + text);
         }
     }
 

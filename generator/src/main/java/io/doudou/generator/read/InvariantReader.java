@@ -32,16 +32,16 @@ final class InvariantReader {
 
     private static final String NOT_NULL = "must not be null";
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final TypeReader types;
     private final ConstraintReader constraints;
-    private final OwnConstraint own;
+    private final CustomConstraintReader customReader;
 
-    InvariantReader(Reading reading, TypeReader types) {
-        this.reading = reading;
+    InvariantReader(ReaderContext context, TypeReader types) {
+        this.context = context;
         this.types = types;
-        this.constraints = new ConstraintReader(reading);
-        this.own = new OwnConstraint(reading.annotations());
+        this.constraints = new ConstraintReader(context);
+        this.customReader = new CustomConstraintReader(context.annotations());
     }
 
     /** Reads the constraints in source order. */
@@ -51,15 +51,15 @@ final class InvariantReader {
                 .forEach(each -> components.add(each.getSimpleName().toString()));
         var invariants = new ArrayList<Invariant>();
         for (var type : withInterfaces(record)) {
-            readAtType(type, reading.sources().contain(type) ? site.at(type) : site, invariants);
+            readAtType(type, context.sources().contain(type) ? site.at(type) : site, invariants);
             for (var method : ElementFilter.methodsIn(type.getEnclosedElements())) {
                 var name = method.getSimpleName().toString();
                 // Constraints on an accessor belong to the component.
                 boolean isAccessor = method.getParameters().isEmpty() && components.contains(name);
-                var present = constraintsAt(method);
-                if (!present.isEmpty() && !(isAccessor && type.equals(record))) {
-                    var here = reading.sources().siteOf(method, type, site);
-                    read(method, present, here, invariants);
+                var mirrors = constraintsAt(method);
+                if (!mirrors.isEmpty() && !(isAccessor && type.equals(record))) {
+                    var here = context.sources().siteOf(method, type, site);
+                    read(method, mirrors, here, invariants);
                 }
             }
         }
@@ -80,8 +80,8 @@ final class InvariantReader {
     /** Reads custom constraints on a record or one of its interfaces. */
     private void readAtType(TypeElement type, Site site, List<Invariant> invariants) {
         var itself = new Type.RecordRef(type.getQualifiedName().toString());
-        for (var annotation : Annotations.unpacked(type.getAnnotationMirrors())) {
-            if (isConstraint(annotation) && own.read(annotation, itself).isPresent()) {
+        for (var annotation : Annotations.expandRepeated(type.getAnnotationMirrors())) {
+            if (isConstraint(annotation) && customReader.read(annotation, itself).isPresent()) {
                 var found = constraints.read(List.of(annotation), itself, site);
                 invariants.add(new Invariant("", new TypeUse(itself, false, found)));
             } else if (isConstraint(annotation)) {
@@ -91,7 +91,7 @@ final class InvariantReader {
     }
 
     private void refuseAtType(AnnotationMirror annotation, Site site) {
-        reading.refuse(
+        context.reportError(
                 site,
                 "the constraint @"
                         + Annotations.type(annotation).getSimpleName()
@@ -99,39 +99,39 @@ final class InvariantReader {
     }
 
     private List<AnnotationMirror> constraintsAt(ExecutableElement method) {
-        return Annotations.unpacked(Annotations.ofMethod(method)).stream()
+        return Annotations.expandRepeated(Annotations.ofMethod(method)).stream()
                 .filter(this::isConstraint)
                 .toList();
     }
 
     private boolean isConstraint(AnnotationMirror annotation) {
         return Annotations.name(annotation).startsWith(CONSTRAINTS)
-                || reading.annotations().has(Annotations.type(annotation), CONSTRAINT);
+                || context.annotations().has(Annotations.type(annotation), CONSTRAINT);
     }
 
     private void read(
             ExecutableElement method,
-            List<AnnotationMirror> present,
+            List<AnnotationMirror> mirrors,
             Site here,
             List<Invariant> invariants) {
         if (!method.getParameters().isEmpty()
                 || !method.getModifiers().contains(Modifier.PUBLIC)
                 || method.getModifiers().contains(Modifier.STATIC)) {
-            reading.refuse(
+            context.reportError(
                     here, "a method with a constraint must be public and have no parameters");
             return;
         }
         var type = type(method, here);
-        var limits = new ArrayList<>(constraints.read(present, type, here));
-        present.stream()
+        var limits = new ArrayList<>(constraints.read(mirrors, type, here));
+        mirrors.stream()
                 .filter(each -> Annotations.name(each).endsWith(".NotNull"))
                 .filter(each -> !method.getReturnType().getKind().isPrimitive())
-                .map(each -> new Message(reading.annotations(), each).text(NOT_NULL))
-                .forEach(rule -> limits.add(new Constraint(new Limit.Given(), rule)));
+                .map(each -> new ConstraintMessage(context.annotations(), each).text(NOT_NULL))
+                .forEach(message -> limits.add(new Constraint(new Limit.NotNullLimit(), message)));
         var name = property(method);
         var named =
                 limits.stream()
-                        .map(each -> named(each, name, Rules.sentence(each.limit(), type)))
+                        .map(each -> named(each, name, StandardMessages.of(each.limit(), type)))
                         .toList();
         var use = new TypeUse(type, !type.isPrimitive(), named);
         var invariant = new Invariant(method.getSimpleName().toString(), use);
@@ -167,9 +167,9 @@ final class InvariantReader {
     }
 
     /** A custom message is a whole sentence, so it gets no name in front. */
-    private static Constraint named(Constraint constraint, String name, String usual) {
-        return constraint.rule().equals(usual)
-                ? new Constraint(constraint.limit(), name + " " + usual)
+    private static Constraint named(Constraint constraint, String name, String defaultMessage) {
+        return constraint.message().equals(defaultMessage)
+                ? new Constraint(constraint.limit(), name + " " + defaultMessage)
                 : constraint;
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.generator.read;
 
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
-import io.doudou.generator.model.Notes;
+import io.doudou.generator.model.MethodSettings;
 import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
@@ -34,18 +34,18 @@ final class MethodReader {
     private static final String SERVER = PACKAGE + "Server";
 
     /** The placeholder names of parameters whose real names are missing from a class file. */
-    private static final Pattern LOST_NAME = Pattern.compile("arg\\d+");
+    private static final Pattern SYNTHETIC_NAME = Pattern.compile("arg\\d+");
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final TypeReader types;
     private final ParameterReader parameters;
-    private final CallersReader callers;
+    private final AccessRuleReader accessRules;
 
-    MethodReader(Reading reading, DeclarationReader declarations) {
-        this.reading = reading;
+    MethodReader(ReaderContext context, DeclarationReader declarations) {
+        this.context = context;
         this.types = declarations.types();
-        this.parameters = new ParameterReader(reading, declarations);
-        this.callers = new CallersReader(reading);
+        this.parameters = new ParameterReader(context, declarations);
+        this.accessRules = new AccessRuleReader(context);
     }
 
     /**
@@ -54,11 +54,11 @@ final class MethodReader {
      * @param here the method's site, with the type arguments of its interface
      */
     Method read(ExecutableElement method, TypeElement service, Site here) {
-        refuseWhatHasNoForm(method, here);
-        refuseLostNames(method, here);
+        checkSignature(method, here);
+        checkParameterNames(method, here);
         refuseTopic(method, here);
         var route = route(method, service, here);
-        var doc = reading.comment(method);
+        var doc = context.comment(method);
         var form = Envelope.of(method.getReturnType());
         var result = result(method, form, here);
         return new Method(
@@ -73,11 +73,11 @@ final class MethodReader {
                 doc.result(),
                 doc.faults(),
                 thrown(method),
-                callers.read(method, service, here),
+                accessRules.read(method, service, here),
                 route.verb().isIdempotent()
-                        || reading.annotations().has(method, PACKAGE + "Idempotent"),
+                        || context.annotations().has(method, PACKAGE + "Idempotent"),
                 isDeprecated(method, service),
-                notes(method, service, here),
+                settings(method, service, here),
                 here.origin());
     }
 
@@ -87,64 +87,64 @@ final class MethodReader {
         }
         var value = Envelope.value(method.getReturnType());
         if (value.isEmpty()) {
-            reading.refuse(here, "add the type argument, as in Created<Book> or Reply<Void>");
+            context.reportError(here, "add the type argument, as in Created<Book> or Reply<Void>");
             return TypeUse.of(new Type.Nothing());
         }
-        return Envelope.isNothing(value.get())
+        return Envelope.isVoid(value.get())
                 ? TypeUse.of(new Type.Nothing())
                 : types.read(value.get(), List.copyOf(value.get().getAnnotationMirrors()), here);
     }
 
     private boolean isDeprecated(ExecutableElement method, TypeElement service) {
-        return reading.elements().isDeprecated(method)
-                || reading.elements().isDeprecated(service)
+        return context.elements().isDeprecated(method)
+                || context.elements().isDeprecated(service)
                 || !sunset(method, service).isEmpty();
     }
 
-    private Notes notes(ExecutableElement method, TypeElement service, Site here) {
-        var annotations = reading.annotations();
+    private MethodSettings settings(ExecutableElement method, TypeElement service, Site here) {
+        var annotations = context.annotations();
         var types =
                 annotations
                         .find(method, CONTENT)
                         .map(each -> Annotations.texts(annotations.value(each, "value")))
                         .orElse(List.of());
-        var since = since(method).or(() -> since(service)).filter(MethodReader::isDay).orElse("");
+        var since = since(method).or(() -> since(service)).filter(MethodReader::isDate).orElse("");
         var sunset = sunset(method, service);
-        if (!sunset.isEmpty() && !isDay(sunset)) {
-            reading.refuse(here, "@Sunset needs a date such as 2027-06-30");
+        if (!sunset.isEmpty() && !isDate(sunset)) {
+            context.reportError(here, "@Sunset needs a date such as 2027-06-30");
         }
-        var description = new DescriptionReader(annotations);
+        var metadata = new ApiMetadataReader(annotations);
         boolean isAlsoXml =
                 types.size() == 2
                         && types.getFirst().equals("application/json")
                         && types.get(1).endsWith("xml");
-        return new Notes(
+        return new MethodSettings(
                 isAlsoXml ? "" : String.join(", ", types),
                 isAlsoXml ? types.get(1) : "",
                 annotations.has(method, PACKAGE + "Multipart"),
                 since,
                 sunset,
-                description.tags(method),
-                description.security(method),
+                metadata.tags(method),
+                metadata.security(method),
                 annotations.text(method, SERVER).orElse(""),
                 invalidStatus(method, service));
     }
 
     private Optional<String> since(Element element) {
-        return reading.annotations()
+        return context.annotations()
                 .find(element, "java.lang.Deprecated")
-                .map(each -> (String) reading.annotations().value(each, "since"));
+                .map(each -> (String) context.annotations().value(each, "since"));
     }
 
     private String sunset(ExecutableElement method, TypeElement service) {
-        return reading.annotations()
+        return context.annotations()
                 .text(method, PACKAGE + "Sunset")
-                .or(() -> reading.annotations().text(service, PACKAGE + "Sunset"))
+                .or(() -> context.annotations().text(service, PACKAGE + "Sunset"))
                 .orElse("");
     }
 
     /** {@code @Deprecated(since)} may hold a version instead of a date. */
-    private static boolean isDay(String text) {
+    private static boolean isDate(String text) {
         try {
             LocalDate.parse(text);
             return true;
@@ -155,9 +155,9 @@ final class MethodReader {
 
     /** Reads an attribute of {@code @Status}; 0 if absent. */
     private int status(Element element, String member) {
-        return reading.annotations()
+        return context.annotations()
                 .find(element, STATUS)
-                .map(status -> (int) reading.annotations().value(status, member))
+                .map(status -> (int) context.annotations().value(status, member))
                 .orElse(0);
     }
 
@@ -166,38 +166,41 @@ final class MethodReader {
                 .map(each -> status(each, "invalid"))
                 .filter(status -> status != 0)
                 .findFirst()
-                .orElse(Notes.INVALID);
+                .orElse(MethodSettings.DEFAULT_INVALID_STATUS);
     }
 
-    private void refuseWhatHasNoForm(ExecutableElement method, Site here) {
+    private void checkSignature(ExecutableElement method, Site here) {
         if (!method.getTypeParameters().isEmpty()) {
-            reading.refuse(here, "a route has no type parameters: write the types themselves");
+            context.reportError(here, "a route has no type parameters: write the types themselves");
         }
         if (method.isVarArgs()) {
             var last = method.getParameters().getLast();
             var type = JavaNames.simple(last.asType()).replaceAll("\\[]$|\\.\\.\\.$", "");
-            reading.refuse(
+            context.reportError(
                     here.part(last),
                     "a client cannot pass " + type + "...: write List<" + type + ">");
         }
     }
 
     private void refuseTopic(ExecutableElement method, Site here) {
-        if (reading.annotations().has(method, TopicsReader.TOPIC)) {
-            reading.refuse(
+        if (context.annotations().has(method, TopicsReader.TOPIC)) {
+            context.reportError(
                     here, "a service cannot have topics: move it to an interface without @Service");
         }
     }
 
-    private void refuseLostNames(ExecutableElement method, Site here) {
-        boolean areLost =
+    private void checkParameterNames(ExecutableElement method, Site here) {
+        boolean areMissing =
                 !here.isInSource()
                         && method.getParameters().stream()
                                 .anyMatch(
-                                        each -> LOST_NAME.matcher(each.getSimpleName()).matches());
-        if (areLost) {
-            var lost = "its class file keeps no names of parameters";
-            reading.refuse(here, lost + ": compile it with -parameters");
+                                        each ->
+                                                SYNTHETIC_NAME
+                                                        .matcher(each.getSimpleName())
+                                                        .matches());
+        if (areMissing) {
+            var reason = "its class file keeps no names of parameters";
+            context.reportError(here, reason + ": compile it with -parameters");
         }
     }
 
@@ -205,36 +208,37 @@ final class MethodReader {
     private RouteName route(ExecutableElement method, TypeElement service, Site here) {
         var name = method.getSimpleName().toString();
         var derived =
-                RouteName.of(service.getSimpleName().toString(), name, reading.options().paths());
+                RouteName.of(service.getSimpleName().toString(), name, context.options().paths());
         var explicit = new ArrayList<RouteName>();
         for (var verb : Verb.values()) {
-            reading.annotations()
+            context.annotations()
                     .text(method, PACKAGE + annotation(verb))
                     .map(path -> new RouteName(verb, derived.name(), path))
                     .ifPresent(explicit::add);
         }
         if (explicit.size() > 1) {
-            reading.refuse(here, "a method has one route: keep one of its verbs");
+            context.reportError(here, "a method has one route: keep one of its verbs");
         }
         var found = explicit.isEmpty() ? derived : explicit.getFirst();
         return new RouteName(
-                found.verb(), found.name(), before(method, service, here) + found.path());
+                found.verb(), found.name(), pathPrefix(method, service, here) + found.path());
     }
 
     /** The path prefix. */
-    private String before(ExecutableElement method, TypeElement service, Site here) {
-        var annotations = reading.annotations();
+    private String pathPrefix(ExecutableElement method, TypeElement service, Site here) {
+        var annotations = context.annotations();
         var server = annotations.find(method, SERVER);
-        if (server.isPresent() && !ProfileReader.isRemote(annotations, service)) {
-            reading.refuse(here, "only a service with @Remote has methods with @Server");
+        if (server.isPresent() && !InterfaceSettingsReader.isRemote(annotations, service)) {
+            context.reportError(here, "only a service with @Remote has methods with @Server");
         }
         if (annotations.text(method, SERVER).orElse("").equalsIgnoreCase("login")) {
-            reading.refuse(here, "\"login\" is reserved for the login setting: rename the @Server");
+            context.reportError(
+                    here, "\"login\" is reserved for the login setting: rename the @Server");
         }
         return server.map(each -> (String) annotations.value(each, "path"))
                 .filter(path -> !path.isEmpty())
-                .map(ProfileReader::withoutSlash)
-                .orElse(ProfileReader.path(annotations, service));
+                .map(InterfaceSettingsReader::withoutSlash)
+                .orElse(InterfaceSettingsReader.path(annotations, service));
     }
 
     private static String annotation(Verb verb) {

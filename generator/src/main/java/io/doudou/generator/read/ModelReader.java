@@ -10,11 +10,11 @@ import javax.lang.model.util.Elements;
 /** Reads one annotated type into the model, and collects its problems. Single-use. */
 public abstract sealed class ModelReader permits ServiceReader, TableReader, TopicsReader {
 
-    final Reading reading;
+    final ReaderContext reading;
     final DeclarationReader declarations;
 
     ModelReader(Elements elements, Options options, Comments comments) {
-        this.reading = Reading.of(elements, options, comments);
+        this.reading = ReaderContext.of(elements, options, comments);
         this.declarations = new DeclarationReader(reading);
     }
 

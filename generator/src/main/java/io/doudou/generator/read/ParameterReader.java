@@ -43,11 +43,11 @@ final class ParameterReader {
     private final QueryRecord queryRecord;
     private final HintReader hints;
 
-    ParameterReader(Reading reading, DeclarationReader declarations) {
-        this.annotations = reading.annotations();
+    ParameterReader(ReaderContext context, DeclarationReader declarations) {
+        this.annotations = context.annotations();
         this.declarations = declarations;
-        this.hints = new HintReader(reading, declarations);
-        this.queryRecord = new QueryRecord(declarations, reading.problems());
+        this.hints = new HintReader(context, declarations);
+        this.queryRecord = new QueryRecord(declarations, context.problems());
     }
 
     /** Reads the parameters in order. Invalid locations are left for the checks to report. */
@@ -72,10 +72,10 @@ final class ParameterReader {
     }
 
     private Draft draft(VariableElement element, Verb verb, Set<String> variables, Site site) {
-        var present = Annotations.ofUse(element, element.asType());
-        var use = declarations.types().read(element.asType(), present, site);
+        var mirrors = Annotations.ofUse(element, element.asType());
+        var use = declarations.types().read(element.asType(), mirrors, site);
         var name = element.getSimpleName().toString();
-        var read = hints(element, present, use, site);
+        var read = hints(element, mirrors, use, site);
         var hinted = annotations.text(element, SEPARATOR).map(read::separatedBy).orElse(read);
         var content = annotations.find(element, MethodReader.CONTENT);
         if (content.isPresent()) {
@@ -116,13 +116,13 @@ final class ParameterReader {
                 wireName,
                 use,
                 annotations.wire(element),
-                isDeep ? hinted.spread() : hinted,
+                isDeep ? hinted.flattened() : hinted,
                 site);
     }
 
     private Hints hints(
-            VariableElement element, List<AnnotationMirror> present, TypeUse use, Site site) {
-        var read = hints.read(present, use, site);
+            VariableElement element, List<AnnotationMirror> mirrors, TypeUse use, Site site) {
+        var read = hints.read(mirrors, use, site);
         var method = element.getEnclosingElement();
         var service = method == null ? null : method.getEnclosingElement();
         return service != null && annotations.has(service, ComponentReader.OMIT_NULL)
@@ -161,13 +161,13 @@ final class ParameterReader {
         // A request cannot have both a JSON body and a form.
         var place = draft.place() == Place.FORM && hasBody ? Place.QUERY : draft.place();
         boolean isRecord =
-                place == Place.QUERY && !isFlat(draft.use()) && !draft.hints().isSpread();
+                place == Place.QUERY && !isFlat(draft.use()) && !draft.hints().isFlattened();
         return new Parameter(
                 draft.name(),
                 place,
                 draft.wireName(),
                 (place == Place.BODY ? !draft.use().nullable() : isRequired(draft.use()))
-                        && draft.hints().fallback().isEmpty(),
+                        && draft.hints().defaultValue().isEmpty(),
                 draft.use(),
                 draft.wire(),
                 doc.parameter(draft.name()),

@@ -9,7 +9,7 @@ import javax.lang.model.element.Element;
 /** Suggests replacements for Jakarta Persistence annotations that need an ORM. */
 final class PersistenceAdvice {
 
-    private static final Set<String> UNDERSTOOD =
+    private static final Set<String> SUPPORTED =
             Set.of(
                     "Table",
                     "Column",
@@ -22,15 +22,15 @@ final class PersistenceAdvice {
                     "ManyToOne",
                     "JoinColumn");
 
-    private static final String ROWS =
+    private static final String RELATION_ADVICE =
             "keep the key, and select the rows where you need them:"
                     + " orders.select(ORDER.USER_ID.eq(id))";
 
-    private static final Map<String, String> INSTEAD =
+    private static final Map<String, String> REPLACEMENTS =
             Map.of(
-                    "OneToMany", ROWS,
-                    "ManyToMany", ROWS,
-                    "OneToOne", ROWS,
+                    "OneToMany", RELATION_ADVICE,
+                    "ManyToMany", RELATION_ADVICE,
+                    "OneToOne", RELATION_ADVICE,
                     "Entity", "drop it: @Table is enough",
                     "Transient", "every component is a column: move it out of the record",
                     "Enumerated", "drop it: enums are stored by name",
@@ -44,12 +44,12 @@ final class PersistenceAdvice {
                 .map(Annotations::name)
                 .filter(name -> name.startsWith(TableReader.PERSISTENCE))
                 .map(name -> name.substring(TableReader.PERSISTENCE.length()))
-                .filter(name -> !UNDERSTOOD.contains(name))
-                .map(name -> "@" + name + " has no meaning here: " + instead(name))
+                .filter(name -> !SUPPORTED.contains(name))
+                .map(name -> "@" + name + " has no meaning here: " + replacement(name))
                 .toList();
     }
 
-    private static String instead(String name) {
-        return INSTEAD.getOrDefault(name, "drop it");
+    private static String replacement(String name) {
+        return REPLACEMENTS.getOrDefault(name, "drop it");
     }
 }

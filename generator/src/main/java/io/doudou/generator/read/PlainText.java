@@ -39,14 +39,14 @@ final class PlainText {
     private void scan() {
         while (at < source.length()) {
             char next = source.charAt(at);
-            boolean taken =
+            boolean consumed =
                     switch (next) {
                         case '{' -> source.startsWith("{@", at) && inlineTag();
                         case '<' -> html();
                         case '&' -> entity();
                         default -> false;
                     };
-            if (!taken) {
+            if (!consumed) {
                 append(next);
                 at++;
             }

@@ -13,12 +13,12 @@ final class Problems {
     private final Set<Problem> warnings = new LinkedHashSet<>();
     private boolean unresolved;
 
-    void add(Site site, String sentence) {
-        list.add(new Problem(site.origin(), site.prefix() + sentence));
+    void add(Site site, String message) {
+        list.add(new Problem(site.origin(), site.prefix() + message));
     }
 
-    void warn(Site site, String sentence) {
-        warnings.add(new Problem(site.origin(), site.prefix() + sentence));
+    void warn(Site site, String message) {
+        warnings.add(new Problem(site.origin(), site.prefix() + message));
     }
 
     List<Problem> warnings() {

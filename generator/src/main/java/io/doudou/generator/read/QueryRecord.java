@@ -60,7 +60,7 @@ final class QueryRecord {
                 Place.QUERY,
                 name,
                 ParameterReader.isRequired(component.use())
-                        && component.hints().fallback().isEmpty(),
+                        && component.hints().defaultValue().isEmpty(),
                 component.use(),
                 component.wire(),
                 component.doc(),

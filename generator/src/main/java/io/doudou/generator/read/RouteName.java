@@ -22,13 +22,15 @@ record RouteName(Verb verb, String name, String path) {
     static RouteName of(String interfaceName, String methodName, Options.Paths paths) {
         var capitalised = Character.toUpperCase(methodName.charAt(0)) + methodName.substring(1);
         var snake = Cases.toSnake(capitalised);
-        int headEnd = snake.indexOf('_');
-        var head = (headEnd < 0 ? snake : snake.substring(0, headEnd)).toUpperCase(Locale.ROOT);
-        boolean named = VERBS.contains(head);
-        var name = named ? capitalised.substring(head.length()) : capitalised;
-        var words = named ? snake.substring(head.length()) : snake;
+        int firstWordEnd = snake.indexOf('_');
+        var firstWord =
+                (firstWordEnd < 0 ? snake : snake.substring(0, firstWordEnd))
+                        .toUpperCase(Locale.ROOT);
+        boolean hasVerb = VERBS.contains(firstWord);
+        var name = hasVerb ? capitalised.substring(firstWord.length()) : capitalised;
+        var words = hasVerb ? snake.substring(firstWord.length()) : snake;
         return new RouteName(
-                named ? Verb.valueOf(head) : Verb.POST,
+                hasVerb ? Verb.valueOf(firstWord) : Verb.POST,
                 name,
                 switch (paths) {
                     case SPLIT -> split(words);

@@ -21,15 +21,15 @@ final class RuleReader {
 
     private static final Pattern ORDER = Pattern.compile("(?i)\\s+(asc|desc)$");
 
-    private final Reading reading;
+    private final ReaderContext context;
     private final Annotations annotations;
     private final List<Table.Index> indexes = new ArrayList<>();
     private final List<Table.ForeignKey> foreignKeys = new ArrayList<>();
     private final List<Table.Check> checks = new ArrayList<>();
 
-    RuleReader(Reading reading) {
-        this.reading = reading;
-        this.annotations = reading.annotations();
+    RuleReader(ReaderContext context) {
+        this.context = context;
+        this.annotations = context.annotations();
     }
 
     /** The name of the table of a record, with its schema in front when one is given. */
@@ -77,7 +77,7 @@ final class RuleReader {
             foreignKeys.add(
                     new Table.ForeignKey(name, column, tableName(record), keyOf(record), options));
         } else {
-            reading.refuse(
+            context.reportError(
                     here,
                     "a record holds the key of the other row: write"
                             + " @ManyToOne(targetEntity = User.class) long userId, where User has"
@@ -127,7 +127,7 @@ final class RuleReader {
         if (!order.find()) {
             return text;
         }
-        boolean isDown = order.group(1).equalsIgnoreCase("desc");
-        return text.substring(0, order.start()) + (isDown ? " desc" : "");
+        boolean isDescending = order.group(1).equalsIgnoreCase("desc");
+        return text.substring(0, order.start()) + (isDescending ? " desc" : "");
     }
 }

@@ -44,9 +44,9 @@ public final class ServiceReader extends ModelReader {
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
     public Service read(TypeElement type) {
         var site = Site.of(type);
-        refuseWhatIsNoService(type, site);
+        checkDeclaration(type, site);
         var found = new ArrayList<Method>();
-        var profile = new ProfileReader(reading, declarations).read(type, site);
+        var settings = new InterfaceSettingsReader(reading, declarations).read(type, site);
         readMethods(type, type, site, new HashMap<>(), found);
         return new Service(
                 JavaNames.of(type),
@@ -56,11 +56,11 @@ public final class ServiceReader extends ModelReader {
                 declarations.all(),
                 memberTypes(type),
                 reading.options(),
-                profile,
+                settings,
                 site.origin());
     }
 
-    private void refuseWhatIsNoService(TypeElement type, Site site) {
+    private void checkDeclaration(TypeElement type, Site site) {
         var problems = reading.problems();
         if (type.getKind() != ElementKind.INTERFACE) {
             problems.add(site, "only an interface can be a service: write an interface");

@@ -42,7 +42,7 @@ public final class TableReader extends ModelReader {
     private static final int LENGTH = 255;
 
     private final Set<String> constants = new HashSet<>();
-    private final List<Method> documents = new ArrayList<>();
+    private final List<Method> jsonColumnMethods = new ArrayList<>();
     private final RuleReader rules;
 
     public TableReader(Elements elements, Options options, Comments comments) {
@@ -53,7 +53,7 @@ public final class TableReader extends ModelReader {
     /** Reads the record. The result is valid only if {@link #problems} is empty. */
     public Table read(TypeElement type) {
         var site = Site.of(type);
-        refuseWhatHasNoTable(type, site);
+        checkDeclaration(type, site);
         var parts = parts(type, site);
         var name = JavaNames.of(type);
         var table =
@@ -65,20 +65,21 @@ public final class TableReader extends ModelReader {
                         rules.of(type),
                         contract(name, site));
         if (table.key().isEmpty()) {
-            reading.refuse(site, "a table needs a key: write @Id in front of its component");
+            reading.reportError(site, "a table needs a key: write @Id in front of its component");
         }
         return table;
     }
 
-    private void refuseWhatHasNoTable(TypeElement type, Site site) {
+    private void checkDeclaration(TypeElement type, Site site) {
         if (!(type.getEnclosingElement() instanceof PackageElement)) {
-            reading.refuse(
+            reading.reportError(
                     site, "a record with a table needs a file of its own: move it out of the type");
         }
         if (!type.getTypeParameters().isEmpty()) {
-            reading.refuse(site, "a record with a table has no type parameters: write the types");
+            reading.reportError(
+                    site, "a record with a table has no type parameters: write the types");
         }
-        PersistenceAdvice.on(type).forEach(sentence -> reading.refuse(site, sentence));
+        PersistenceAdvice.on(type).forEach(message -> reading.reportError(site, message));
     }
 
     private String comment(TypeElement type) {
@@ -94,7 +95,7 @@ public final class TableReader extends ModelReader {
             // Persistence annotations end up on fields and methods, not on components.
             var field = ComponentReader.field(record, component);
             var here = reading.sources().siteOf(field, record, site);
-            PersistenceAdvice.on(field).forEach(sentence -> reading.refuse(here, sentence));
+            PersistenceAdvice.on(field).forEach(message -> reading.reportError(here, message));
             parts.add(
                     reading.annotations().has(field, PERSISTENCE + "Embedded")
                             ? embedded(component, here)
@@ -110,7 +111,8 @@ public final class TableReader extends ModelReader {
                 && type.getKind() == ElementKind.RECORD) {
             return new Table.Embedded(name, JavaNames.of(type), parts(type, here));
         }
-        reading.refuse(here, "only a record can be embedded: write a record, or drop @Embedded");
+        reading.reportError(
+                here, "only a record can be embedded: write a record, or drop @Embedded");
         return new Table.Embedded(name, new JavaName("", List.of("?")), List.of());
     }
 
@@ -127,27 +129,27 @@ public final class TableReader extends ModelReader {
         // Constraints apply to input only; a stored row must always be readable.
         var use = new TypeUse(read.type(), read.nullable(), List.of());
         if (use.value().type() instanceof Type.Anything) {
-            reading.refuse(
+            reading.reportError(
                     here,
                     "no column has the type Object: write a record, or a String for any JSON");
         }
         if (!use.value().type().isScalar()) {
             // The value is kept as JSON.
             var body = Parameter.body(name, use, here.origin());
-            documents.add(Method.taking(body, name, "", false, here.origin()));
+            jsonColumnMethods.add(Method.taking(body, name, "", false, here.origin()));
         }
-        var given = ColumnAttributes.of(reading.annotations(), field);
-        var columnName = given.nameOf(field);
-        rules.add(columnName, given, field, here);
+        var attributes = ColumnAttributes.of(reading.annotations(), field);
+        var columnName = attributes.nameOf(field);
+        rules.add(columnName, attributes, field, here);
         return new Table.Column(
                 name,
                 constant(name),
                 columnName,
-                given.comment().isEmpty() ? doc.parameter(name) : given.comment(),
+                attributes.comment().isEmpty() ? doc.parameter(name) : attributes.comment(),
                 use,
-                traits(field, use, given),
-                size(use, given),
-                given.sql(),
+                traits(field, use, attributes),
+                size(use, attributes),
+                attributes.sql(),
                 here.origin());
     }
 
@@ -161,7 +163,7 @@ public final class TableReader extends ModelReader {
         return unique;
     }
 
-    private Set<Trait> traits(Element field, TypeUse use, ColumnAttributes given) {
+    private Set<Trait> traits(Element field, TypeUse use, ColumnAttributes attributes) {
         var traits = EnumSet.noneOf(Trait.class);
         boolean isKey = reading.annotations().has(field, PERSISTENCE + "Id");
         if (isKey) {
@@ -175,33 +177,35 @@ public final class TableReader extends ModelReader {
         if (reading.annotations().has(field, PERSISTENCE + "Version")) {
             traits.add(Trait.VERSION);
         }
-        if (given.isUnique()) {
+        if (attributes.isUnique()) {
             traits.add(Trait.UNIQUE);
         }
-        if (!given.insertable()) {
+        if (!attributes.insertable()) {
             traits.add(Trait.NOT_INSERTED);
         }
-        if (!given.updatable()) {
+        if (!attributes.updatable()) {
             traits.add(Trait.NOT_UPDATED);
         }
         return traits;
     }
 
-    private static Table.Size size(TypeUse use, ColumnAttributes given) {
+    private static Table.Size size(TypeUse use, ColumnAttributes attributes) {
         if (!(use.value().type() instanceof Type.Scalar scalar)) {
             return Table.Size.ANY;
         }
         // An explicit SQL type defines its own size.
-        boolean isLimited = !given.isLarge() && given.sql().type().isEmpty();
+        boolean isLimited = !attributes.isLarge() && attributes.sql().type().isEmpty();
         return switch (scalar.kind()) {
             case STRING ->
                     new Table.Size(
-                            given.length() == 0 && isLimited ? LENGTH : given.length(), 0, 0);
-            case BYTES -> new Table.Size(given.length(), 0, 0);
+                            attributes.length() == 0 && isLimited ? LENGTH : attributes.length(),
+                            0,
+                            0);
+            case BYTES -> new Table.Size(attributes.length(), 0, 0);
             case DECIMAL ->
-                    given.precision() == 0 && isLimited
+                    attributes.precision() == 0 && isLimited
                             ? DECIMAL
-                            : new Table.Size(0, given.precision(), given.scale());
+                            : new Table.Size(0, attributes.precision(), attributes.scale());
             default -> Table.Size.ANY;
         };
     }
@@ -211,7 +215,7 @@ public final class TableReader extends ModelReader {
                 name,
                 "",
                 "",
-                documents,
+                jsonColumnMethods,
                 declarations.all(),
                 Set.of(),
                 reading.options(),

@@ -28,7 +28,7 @@ public final class TopicsReader extends ModelReader {
     static final String TOPIC = "io.doudou.service.Topic";
     private static final String KEY = "io.doudou.service.Key";
 
-    private static final String SHAPE =
+    private static final String SIGNATURE_MESSAGE =
             "a topic method takes one record and returns nothing: write void placed(OrderPlaced"
                     + " event)";
 
@@ -43,7 +43,7 @@ public final class TopicsReader extends ModelReader {
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
     public Topics read(TypeElement type) {
         var site = Site.of(type);
-        refuseWhatHasNoTopics(type, site);
+        checkDeclaration(type, site);
         var topics = new ArrayList<Topics.Topic>();
         for (var method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             if (method.getModifiers().contains(Modifier.ABSTRACT)) {
@@ -69,36 +69,39 @@ public final class TopicsReader extends ModelReader {
                 .collect(Collectors.toSet());
     }
 
-    private void refuseWhatHasNoTopics(TypeElement type, Site site) {
+    private void checkDeclaration(TypeElement type, Site site) {
         if (type.getKind() != ElementKind.INTERFACE) {
-            reading.refuse(site, "only an interface has topics: write an interface");
+            reading.reportError(site, "only an interface has topics: write an interface");
         }
         if (!(type.getEnclosingElement() instanceof PackageElement)) {
-            reading.refuse(
+            reading.reportError(
                     site, "topics need a file of their own: move them out of the other type");
         }
         if (!type.getTypeParameters().isEmpty()) {
-            reading.refuse(site, "an interface of topics has no type parameters: write the types");
+            reading.reportError(
+                    site, "an interface of topics has no type parameters: write the types");
         }
         if (type.getModifiers().contains(Modifier.SEALED)) {
-            reading.refuse(site, "a listener must be able to implement the topics: drop sealed");
+            reading.reportError(
+                    site, "a listener must be able to implement the topics: drop sealed");
         }
         if (!type.getInterfaces().isEmpty()) {
-            reading.refuse(site, "an interface of topics extends no other: write its methods here");
+            reading.reportError(
+                    site, "an interface of topics extends no other: write its methods here");
         }
     }
 
     private void readMethod(ExecutableElement method, Site here, List<Topics.Topic> topics) {
         var name = reading.annotations().text(method, TOPIC);
         if (name.isEmpty()) {
-            reading.refuse(
+            reading.reportError(
                     here,
                     "the other methods are topics: write @Topic(\"...\") or move it to an interface"
                             + " of its own");
-        } else if (hasShape(method)) {
+        } else if (hasTopicSignature(method)) {
             topics.add(new Topics.Topic(method(method, here), name.get(), key(method, here)));
         } else {
-            reading.refuse(here, SHAPE);
+            reading.reportError(here, SIGNATURE_MESSAGE);
         }
     }
 
@@ -109,7 +112,7 @@ public final class TopicsReader extends ModelReader {
                 && event instanceof DeclaredType declared
                 && declared.asElement() instanceof TypeElement type
                 && !hasAccessor(type, key)) {
-            reading.refuse(
+            reading.reportError(
                     here,
                     "the event has no %s: name the component whose value is the key"
                             .formatted(key));
@@ -125,7 +128,7 @@ public final class TopicsReader extends ModelReader {
                                         && method.getParameters().isEmpty());
     }
 
-    private static boolean hasShape(ExecutableElement method) {
+    private static boolean hasTopicSignature(ExecutableElement method) {
         return method.getParameters().size() == 1
                 && !method.isVarArgs()
                 && method.getTypeParameters().isEmpty()
@@ -148,7 +151,7 @@ public final class TopicsReader extends ModelReader {
                         .read(event.asType(), Annotations.ofUse(event, event.asType()), at);
         var isEvent = use.type() instanceof Type.RecordRef || use.type() instanceof Type.ChoiceRef;
         if (!reading.problems().isUnresolved() && (!isEvent || use.nullable())) {
-            reading.refuse(at, SHAPE);
+            reading.reportError(at, SIGNATURE_MESSAGE);
         }
         return Parameter.body(event.getSimpleName().toString(), use, at.origin());
     }

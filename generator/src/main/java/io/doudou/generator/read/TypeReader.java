@@ -28,7 +28,7 @@ import javax.lang.model.type.TypeVariable;
  */
 final class TypeReader {
 
-    private static final Type STAND_IN = new Type.Scalar(ScalarKind.STRING, false);
+    private static final Type PLACEHOLDER = new Type.Scalar(ScalarKind.STRING, false);
     private static final Map<String, ScalarKind> SCALARS =
             Arrays.stream(ScalarKind.values())
                     .filter(kind -> kind != ScalarKind.CLAMPED_LONG)
@@ -41,10 +41,10 @@ final class TypeReader {
     private final Problems problems;
     private final DeclarationReader declarations;
 
-    TypeReader(Reading reading, DeclarationReader declarations) {
-        this.longsAsText = reading.options().longsAsText();
-        this.constraints = new ConstraintReader(reading);
-        this.problems = reading.problems();
+    TypeReader(ReaderContext context, DeclarationReader declarations) {
+        this.longsAsText = context.options().longsAsText();
+        this.constraints = new ConstraintReader(context);
+        this.problems = context.problems();
         this.declarations = declarations;
     }
 
@@ -56,7 +56,8 @@ final class TypeReader {
     TypeUse read(TypeMirror mirror, List<AnnotationMirror> annotations, Site site) {
         boolean nullable = annotations.stream().anyMatch(TypeReader::isNullable);
         if (nullable
-                && Annotations.unpacked(annotations).stream().anyMatch(TypeReader::isNotNull)) {
+                && Annotations.expandRepeated(annotations).stream()
+                        .anyMatch(TypeReader::isNotNull)) {
             // No error, because existing programs have both.
             problems.warn(
                     site, "@NotNull is never checked on a @Nullable value: remove one of them");
@@ -66,7 +67,7 @@ final class TypeReader {
             var argument = site.arguments().get(variable.asElement());
             return merged(argument, nullable, annotations, site);
         }
-        var type = marked(type(mirror, annotations, site), annotations, site);
+        var type = withNumberEncoding(type(mirror, annotations, site), annotations, site);
         if (nullable && type instanceof Type.Scalar scalar && scalar.primitive()) {
             var box = new Type.Scalar(scalar.kind(), false).label();
             problems.add(
@@ -85,15 +86,17 @@ final class TypeReader {
     }
 
     /** Applies the number format that annotations or the processor option select. */
-    private Type marked(Type type, List<AnnotationMirror> annotations, Site site) {
+    private Type withNumberEncoding(Type type, List<AnnotationMirror> annotations, Site site) {
         boolean isQuoted = longsAsText && type.is(ScalarKind.LONG);
-        var marked = isQuoted ? MarkedNumbers.QUOTED.in(type).orElse(type) : type;
-        for (var form : MarkedNumbers.values()) {
-            if (form.isSelectedBy(annotations)) {
-                marked = form.in(marked).orElseGet(() -> refused(site, form.advice()));
+        var encoded = isQuoted ? NumberEncoding.QUOTED.applyTo(type).orElse(type) : type;
+        for (var encoding : NumberEncoding.values()) {
+            if (encoding.isSelectedBy(annotations)) {
+                encoded =
+                        encoding.applyTo(encoded)
+                                .orElseGet(() -> unsupported(site, encoding.advice()));
             }
         }
-        return marked;
+        return encoded;
     }
 
     private static boolean isContent(AnnotationMirror annotation) {
@@ -128,8 +131,8 @@ final class TypeReader {
                             + " without @Nullable and without a second Optional");
         }
         var all = merged(value, false, annotations, site).constraints();
-        var limited = new TypeUse(value.type(), false, all);
-        return new TypeUse(new Type.OptionalOf(limited, optional.holder()), true, List.of());
+        var constrained = new TypeUse(value.type(), false, all);
+        return new TypeUse(new Type.OptionalOf(constrained, optional.holder()), true, List.of());
     }
 
     /** Constraints on a {@code Change} apply to its value. */
@@ -141,8 +144,8 @@ final class TypeReader {
                     "a Change is never null: write Change<@Nullable String> where null is a value");
         }
         var value = change.value();
-        if (value.type() instanceof Type.OptionalOf held) {
-            return TypeUse.of(new Type.ChangeOf(optional(held, annotations, site)));
+        if (value.type() instanceof Type.OptionalOf inner) {
+            return TypeUse.of(new Type.ChangeOf(optional(inner, annotations, site)));
         }
         return TypeUse.of(new Type.ChangeOf(merged(value, false, annotations, site)));
     }
@@ -156,18 +159,18 @@ final class TypeReader {
             case DECLARED -> declared((DeclaredType) mirror, annotations, site);
             case ERROR -> {
                 problems.addUnresolved();
-                yield STAND_IN;
+                yield PLACEHOLDER;
             }
             case TYPEVAR ->
-                    refused(site, mirror + " can stand for any type: write the type itself");
-            case WILDCARD -> refused(site, mirror + " can be any type: write the type itself");
-            default -> refused(site, mirror + " cannot be serialized: write a record");
+                    unsupported(site, mirror + " can stand for any type: write the type itself");
+            case WILDCARD -> unsupported(site, mirror + " can be any type: write the type itself");
+            default -> unsupported(site, mirror + " cannot be serialized: write a record");
         };
     }
 
-    private Type refused(Site site, String sentence) {
-        problems.add(site, sentence);
-        return STAND_IN;
+    private Type unsupported(Site site, String message) {
+        problems.add(site, message);
+        return PLACEHOLDER;
     }
 
     private Type array(ArrayType array, List<AnnotationMirror> outer, Site site) {
@@ -184,7 +187,7 @@ final class TypeReader {
                         .toList();
         var element = read(component, own, site);
         if (component instanceof DeclaredType generic && !generic.getTypeArguments().isEmpty()) {
-            return refused(
+            return unsupported(
                     site,
                     "an array of a generic type is not safe: write List<"
                             + JavaNames.simple(generic)
@@ -201,7 +204,7 @@ final class TypeReader {
             return new Type.Scalar(scalar, false);
         }
         if (type.getTypeArguments().size() < element.getTypeParameters().size()) {
-            return refused(
+            return unsupported(
                     site,
                     name
                             + " needs its type arguments: write "
@@ -220,7 +223,7 @@ final class TypeReader {
             case "java.util.OptionalDouble" ->
                     optional(ScalarKind.DOUBLE, Type.OptionalOf.Holder.OPTIONAL_DOUBLE);
             case Envelope.CREATED, Envelope.REPLY ->
-                    refused(
+                    unsupported(
                             site,
                             "a "
                                     + element.getSimpleName()
@@ -232,7 +235,7 @@ final class TypeReader {
             case "java.io.InputStream" ->
                     annotations.stream().anyMatch(TypeReader::isContent)
                             ? new Type.Raw()
-                            : refused(site, Advice.on(element));
+                            : unsupported(site, Advice.on(element));
             case "io.doudou.service.Upload" -> new Type.Upload();
             case "io.doudou.service.Download" -> new Type.Download();
             default -> reference(type, element, site);
@@ -268,7 +271,7 @@ final class TypeReader {
         boolean isSealed = element.getModifiers().contains(Modifier.SEALED);
         if (element.getKind() != ElementKind.RECORD
                 && !(element.getKind() == ElementKind.INTERFACE && isSealed)) {
-            return refused(site, Advice.on(element));
+            return unsupported(site, Advice.on(element));
         }
         var arguments = new ArrayList<TypeUse>();
         for (int i = 0; i < type.getTypeArguments().size(); i++) {

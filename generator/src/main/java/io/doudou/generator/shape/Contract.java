@@ -17,40 +17,46 @@ public record Contract(String name, Shapes shapes, NumberLock lock) {
      * A fingerprint for each message and enum, ignoring protobuf's well-known types. Messages with
      * the same name and fingerprint are the same message, even in different interfaces.
      */
-    Map<String, String> marks() {
-        var marks = new LinkedHashMap<String, String>();
-        shapes.enums().forEach(each -> marks.put(each.name(), each.owner()));
+    Map<String, String> fingerprints() {
+        var fingerprints = new LinkedHashMap<String, String>();
+        shapes.enums().forEach(each -> fingerprints.put(each.name(), each.owner()));
         var messages =
                 shapes.messages().stream()
                         .filter(each -> !each.isWellKnown())
                         .collect(Collectors.toMap(Message::name, each -> each));
         shapes.messages().stream()
                 .filter(each -> messages.containsKey(each.name()))
-                .forEach(each -> marks.put(each.name(), mark(each, messages)));
-        return marks;
+                .forEach(each -> fingerprints.put(each.name(), fingerprint(each, messages)));
+        return fingerprints;
     }
 
     /**
      * The Java type of a message. Generated wrappers have none and are equal when name and fields
      * are.
      */
-    private String mark(Message message, Map<String, Message> messages) {
+    private String fingerprint(Message message, Map<String, Message> messages) {
         if (!message.owner().isEmpty()) {
             return message.owner();
         }
-        var marks = new StringBuilder(message.name());
+        var fingerprints = new StringBuilder(message.name());
         for (var field : message.fields()) {
-            var of = messages.get(field.type());
-            marks.append(' ').append(field.count()).append(' ').append(field.kind());
-            marks.append('(').append(of == null ? enumOf(field) : mark(of, messages)).append(')');
+            var fieldMessage = messages.get(field.type());
+            fingerprints.append(' ').append(field.cardinality()).append(' ').append(field.kind());
+            fingerprints
+                    .append('(')
+                    .append(
+                            fieldMessage == null
+                                    ? enumOf(field)
+                                    : fingerprint(fieldMessage, messages))
+                    .append(')');
         }
-        return marks.toString();
+        return fingerprints.toString();
     }
 
     private String enumOf(Field field) {
         return shapes.enums().stream()
                 .filter(each -> each.name().equals(field.type()))
-                .map(Shapes.Constants::owner)
+                .map(Shapes.EnumDescriptor::owner)
                 .findFirst()
                 .orElse(field.type());
     }

@@ -16,7 +16,7 @@ import java.util.Locale;
 public record Field(
         int number,
         String name,
-        Cardinality count,
+        Cardinality cardinality,
         FieldKind kind,
         String type,
         boolean isFixed,
@@ -34,13 +34,13 @@ public record Field(
     }
 
     /** A copy with another field number. */
-    Field at(int other) {
-        return new Field(other, name, count, kind, type, isFixed, doc, origin);
+    Field withNumber(int other) {
+        return new Field(other, name, cardinality, kind, type, isFixed, doc, origin);
     }
 
     /** A copy with another message or enum name as its type. */
-    Field of(String otherType) {
-        return new Field(number, name, count, kind, otherType, isFixed, doc, origin);
+    Field withType(String otherType) {
+        return new Field(number, name, cardinality, kind, otherType, isFixed, doc, origin);
     }
 
     /**
@@ -53,7 +53,7 @@ public record Field(
                     case TEXT, DECIMAL -> "string";
                     default -> kind.name().toLowerCase(Locale.ROOT);
                 };
-        return switch (count) {
+        return switch (cardinality) {
             case ONE, OPTIONAL -> one;
             case MANY, OPTIONAL_MANY -> "repeated " + one;
             case MAP, OPTIONAL_MAP -> "map<string, " + one + ">";

@@ -2,7 +2,7 @@ package io.doudou.generator.shape;
 
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.generator.model.Problem;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class NumberLock {
     /** Stands for the type in the lines of constants. */
     static final String CONSTANT = "constant";
 
-    private static final String HEAD =
+    private static final String FILE_HEADER =
             """
             # The numbers that fields and constants have on the wire, for ever. Check this file in.
             # Written by 'doudou svc proto', read by the compiler. Sort out merges line by line.
@@ -67,7 +67,7 @@ public final class NumberLock {
         }
 
         /** A copy with another type name. */
-        Line of(String otherType) {
+        Line withType(String otherType) {
             return new Line(name, number, otherType, isRemoved);
         }
     }
@@ -80,26 +80,26 @@ public final class NumberLock {
     public static NumberLock parse(String text) {
         var lines = new TreeMap<String, Map<String, Line>>();
         var names = new TreeMap<String, String>();
-        int at = 0;
+        int lineNumber = 0;
         // Editors of Windows may put a byte-order mark in front.
         for (var each : text.replaceFirst("^\uFEFF", "").lines().toList()) {
-            at++;
+            lineNumber++;
             var name = NAME.matcher(each.strip());
             if (name.matches()) {
                 names.put(name.group(1), name.group(2));
             } else if (!each.isBlank() && !each.startsWith("#")) {
-                add(each.strip(), at, lines);
+                add(each.strip(), lineNumber, lines);
             }
         }
         return new NumberLock(lines, names);
     }
 
-    private static void add(String text, int at, Map<String, Map<String, Line>> lines) {
+    private static void add(String text, int lineNumber, Map<String, Map<String, Line>> lines) {
         var parts = LINE.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > NUMBER_MAX) {
             throw new IllegalArgumentException(
                     "line "
-                            + at
+                            + lineNumber
                             + " must read like 'User.name = 2 string', but is '"
                             + text
                             + "'; take the file from version control");
@@ -113,7 +113,7 @@ public final class NumberLock {
                         ("line %d: %s.%s has number %d, but %s has number %d; after a merge, delete"
                              + " the line that no client uses, and its field gets a new number")
                                 .formatted(
-                                        at,
+                                        lineNumber,
                                         parts.group(1),
                                         line.name(),
                                         number,
@@ -126,10 +126,10 @@ public final class NumberLock {
 
     /** The text of the file. */
     public String text() {
-        var text = new StringBuilder(HEAD);
+        var text = new StringBuilder(FILE_HEADER);
         new TreeMap<>(names)
-                .forEach((name, called) -> text.append(name + CALLED + called).append('\n'));
-        new TreeMap<>(lines).forEach((message, of) -> write(text, message, of.values()));
+                .forEach((name, protoName) -> text.append(name + CALLED + protoName).append('\n'));
+        new TreeMap<>(lines).forEach((message, entries) -> write(text, message, entries.values()));
         return text.toString();
     }
 
@@ -151,12 +151,12 @@ public final class NumberLock {
     }
 
     /** Whether it has the numbers of a message or an enum. */
-    boolean knows(String name) {
+    boolean contains(String name) {
         return lines.containsKey(name);
     }
 
     /** The name of a message or an enum in the {@code .proto} file. */
-    String called(String name) {
+    String protoName(String name) {
         return names.getOrDefault(name, name);
     }
 
@@ -176,23 +176,23 @@ public final class NumberLock {
     public Numbered number(Shapes shapes, NumberLock shared) {
         var own = new Numbering(lines);
         var others = new Numbering(shared.lines);
-        var enums = new ArrayList<Constants>();
+        var enums = new ArrayList<EnumDescriptor>();
         for (var each : shapes.enums()) {
             enums.add(
-                    shared.knows(called(each.name()))
-                            ? others.number(each.renamed(this::called))
-                            : own.number(each).renamed(this::called));
+                    shared.contains(protoName(each.name()))
+                            ? others.number(each.renamed(this::protoName))
+                            : own.number(each).renamed(this::protoName));
         }
         var messages = new ArrayList<Message>();
         for (var each : shapes.messages()) {
             messages.add(
                     !isNumbered(each.form())
-                            ? each.renamed(this::called)
-                            : shared.knows(called(each.name()))
-                                    ? others.number(each.renamed(this::called))
-                                    : own.number(each).renamed(this::called));
+                            ? each.renamed(this::protoName)
+                            : shared.contains(protoName(each.name()))
+                                    ? others.number(each.renamed(this::protoName))
+                                    : own.number(each).renamed(this::protoName));
         }
-        var named = shapes.renamed(this::called);
+        var named = shapes.renamed(this::protoName);
         var all = new Shapes(enums, messages, named.procedures(), named.topics());
         var problems = new ArrayList<>(own.problems());
         problems.addAll(others.problems());

@@ -4,7 +4,7 @@ import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.shape.NumberLock.Line;
 import io.doudou.generator.shape.Shapes.Constant;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 import io.doudou.generator.shape.Shapes.Removed;
 
@@ -23,7 +23,7 @@ final class Numbering {
     private final List<Problem> problems = new ArrayList<>();
 
     Numbering(Map<String, Map<String, Line>> known) {
-        known.forEach((message, of) -> lines.put(message, new HashMap<>(of)));
+        known.forEach((message, entries) -> lines.put(message, new HashMap<>(entries)));
     }
 
     /** The updated field-number file. Messages that are no longer used keep their lines. */
@@ -37,7 +37,7 @@ final class Numbering {
 
     /** Messages generated from a {@code .proto} file keep the numbers of that file. */
     Message number(Message message) {
-        var known = of(message.name());
+        var known = linesOf(message.name());
         var fields = new ArrayList<Field>();
         for (var field : message.fields()) {
             var type = field.wireType();
@@ -45,10 +45,11 @@ final class Numbering {
             fields.add(
                     field.isFixed()
                             ? field
-                            : field.at(number(message.name(), field.name(), type, 1, origin)));
+                            : field.withNumber(
+                                    number(message.name(), field.name(), type, 1, origin)));
         }
         fields.sort(Comparator.comparingInt(Field::number));
-        var removed = remove(known, fields.stream().map(Field::name).toList());
+        var removed = markRemoved(known, fields.stream().map(Field::name).toList());
         return new Message(
                 message.name(),
                 message.owner(),
@@ -59,8 +60,8 @@ final class Numbering {
                 removed);
     }
 
-    Constants number(Constants type) {
-        var known = of(type.name());
+    EnumDescriptor number(EnumDescriptor type) {
+        var known = linesOf(type.name());
         var list = new ArrayList<Constant>();
         for (var each : type.list()) {
             var name = each.name();
@@ -71,13 +72,15 @@ final class Numbering {
             list.add(new Constant(number, name, each.isFixed(), each.doc()));
         }
         list.sort(Comparator.comparingInt(Constant::number));
-        var removed = remove(known, list.stream().map(Constant::name).toList());
-        removed.stream().filter(each -> each.number() == 0).forEach(each -> zero(type, each));
-        return new Constants(type.name(), type.owner(), type.doc(), list, removed);
+        var removed = markRemoved(known, list.stream().map(Constant::name).toList());
+        removed.stream()
+                .filter(each -> each.number() == 0)
+                .forEach(each -> reportZeroRemoved(type, each));
+        return new EnumDescriptor(type.name(), type.owner(), type.doc(), list, removed);
     }
 
     /** An absent enum field means number 0, so that number can never move to another constant. */
-    private void zero(Constants type, Removed gone) {
+    private void reportZeroRemoved(EnumDescriptor type, Removed gone) {
         problems.add(
                 new Problem(
                         Origin.NONE,
@@ -86,15 +89,15 @@ final class Numbering {
                                 .formatted(type.name(), gone.name())));
     }
 
-    private Map<String, Line> of(String message) {
+    private Map<String, Line> linesOf(String message) {
         return lines.computeIfAbsent(message, _ -> new HashMap<>());
     }
 
     private int number(String message, String name, String type, int first, Origin origin) {
-        var known = of(message);
+        var known = linesOf(message);
         var line = known.get(name);
         if (line != null && !line.type().equals(type)) {
-            problems.add(new Problem(origin, changed(message, line, type)));
+            problems.add(new Problem(origin, typeChangedMessage(message, line, type)));
             return line.number();
         }
         var number = line == null ? next(known, first) : line.number();
@@ -106,7 +109,7 @@ final class Numbering {
         return known.values().stream().mapToInt(each -> each.number() + 1).reduce(first, Math::max);
     }
 
-    private static String changed(String message, Line line, String type) {
+    private static String typeChangedMessage(String message, Line line, String type) {
         return ("%s.%s %s %s with number %d on the wire, and cannot become %s; give it another name"
                         + " (@JsonName), which gets a number of its own, or delete its line in"
                         + " the lock file if no client uses it")
@@ -119,7 +122,7 @@ final class Numbering {
                         type);
     }
 
-    private static List<Removed> remove(Map<String, Line> known, List<String> names) {
+    private static List<Removed> markRemoved(Map<String, Line> known, List<String> names) {
         var kept = new HashSet<>(names);
         known.values().stream()
                 .filter(line -> !kept.contains(line.name()))

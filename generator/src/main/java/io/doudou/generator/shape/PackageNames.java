@@ -27,16 +27,17 @@ final class PackageNames {
         contracts.forEach(each -> taken.put(each.name(), "interface " + each.name()));
         var uses = new ArrayList<Use>();
         for (var contract : contracts) {
-            contract.marks().forEach((name, mark) -> uses.add(new Use(contract, name, mark)));
+            contract.fingerprints()
+                    .forEach((name, fingerprint) -> uses.add(new Use(contract, name, fingerprint)));
         }
-        uses.stream().sorted(Comparator.comparingInt(this::age)).forEach(this::name);
+        uses.stream().sorted(Comparator.comparingInt(this::priority)).forEach(this::name);
     }
 
     /** A message or an enum as one interface knows it. */
-    private record Use(Contract contract, String name, String mark) {}
+    private record Use(Contract contract, String name, String fingerprint) {}
 
     /** The priority for keeping a name: lower if clients may have known it for longer. */
-    private int age(Use use) {
+    private int priority(Use use) {
         var lock = use.contract().lock();
         if (lock.names().containsKey(use.name())) {
             return 0;
@@ -44,37 +45,39 @@ final class PackageNames {
         if (lock.isEmpty()) {
             return 4;
         }
-        if (lock.knows(use.name())) {
+        if (lock.contains(use.name())) {
             return 2;
         }
-        return shared.knows(use.name()) ? 1 : 3;
+        return shared.contains(use.name()) ? 1 : 3;
     }
 
     private void name(Use use) {
-        if (names.containsKey(use.mark())) {
+        if (names.containsKey(use.fingerprint())) {
             return;
         }
         // A type generated from a .proto file may be nested in another message there.
         var simple = use.name().replace(".", "");
         var own = use.contract().name() + simple;
         var name = use.contract().lock().names().getOrDefault(use.name(), simple);
-        for (int i = 1; !taken.getOrDefault(name, use.mark()).equals(use.mark()); i++) {
+        for (int i = 1;
+                !taken.getOrDefault(name, use.fingerprint()).equals(use.fingerprint());
+                i++) {
             name = i == 1 ? own : own + i;
         }
-        taken.put(name, use.mark());
-        names.put(use.mark(), name);
+        taken.put(name, use.fingerprint());
+        names.put(use.fingerprint(), name);
     }
 
     /** The new names of those messages and enums of an interface that were renamed. */
     Map<String, String> of(Contract contract) {
         var different = new TreeMap<>(contract.lock().names());
-        contract.marks()
+        contract.fingerprints()
                 .forEach(
-                        (name, mark) -> {
+                        (name, fingerprint) -> {
                             different.remove(name);
-                            var called = names.getOrDefault(mark, name);
-                            if (!called.equals(name)) {
-                                different.put(name, called);
+                            var protoName = names.getOrDefault(fingerprint, name);
+                            if (!protoName.equals(name)) {
+                                different.put(name, protoName);
                             }
                         });
         return different;

@@ -49,75 +49,87 @@ public final class PackageNumbers {
 
     private Numbers number(List<Contract> contracts, NumberLock shared) {
         var names = new PackageNames(contracts, shared);
-        shared.lines().forEach((name, of) -> lines.put(name, new HashMap<>(of)));
-        var together = together(contracts, names, shared);
-        together.forEach(name -> lines.computeIfAbsent(name, _ -> new HashMap<>()));
-        contracts.forEach(each -> move(each, names.of(each), together));
+        shared.lines().forEach((name, entries) -> lines.put(name, new HashMap<>(entries)));
+        var sharedTypes = sharedTypes(contracts, names, shared);
+        sharedTypes.forEach(name -> lines.computeIfAbsent(name, _ -> new HashMap<>()));
+        contracts.forEach(each -> move(each, names.of(each), sharedTypes));
         var all = new LinkedHashMap<String, Numbered>();
         var lock = new NumberLock(lines, Map.of());
         for (var each : moved) {
             var numbered = each.lock().number(each.shapes(), lock);
             lock = numbered.shared();
-            var wrong = new ArrayList<>(problems.getOrDefault(each.name(), List.of()));
-            wrong.addAll(numbered.problems());
-            all.put(each.name(), numbered.with(wrong));
+            var errors = new ArrayList<>(problems.getOrDefault(each.name(), List.of()));
+            errors.addAll(numbered.problems());
+            all.put(each.name(), numbered.with(errors));
         }
-        return new Numbers(all, lock, together);
+        return new Numbers(all, lock, sharedTypes);
     }
 
     /** The types that several interfaces use, or once used. */
-    private static Set<String> together(
+    private static Set<String> sharedTypes(
             List<Contract> contracts, PackageNames names, NumberLock shared) {
         var uses = new TreeMap<String, Integer>();
         for (var each : contracts) {
-            var called = names.of(each);
-            each.marks()
+            var protoNames = names.of(each);
+            each.fingerprints()
                     .keySet()
-                    .forEach(name -> uses.merge(called.getOrDefault(name, name), 1, Integer::sum));
+                    .forEach(
+                            name ->
+                                    uses.merge(
+                                            protoNames.getOrDefault(name, name), 1, Integer::sum));
         }
         return uses.entrySet().stream()
-                .filter(use -> use.getValue() > 1 || shared.knows(use.getKey()))
+                .filter(use -> use.getValue() > 1 || shared.contains(use.getKey()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** Moves the lines of shared types out of an interface's field-number file. */
-    private void move(Contract contract, Map<String, String> called, Set<String> together) {
+    private void move(Contract contract, Map<String, String> protoNames, Set<String> sharedTypes) {
         var own = new TreeMap<>(contract.lock().lines());
-        var used = contract.marks().keySet();
+        var used = contract.fingerprints().keySet();
         for (var message : contract.lock().lines().entrySet()) {
             var name = message.getKey();
-            var shared = called.getOrDefault(name, name);
-            if (used.contains(name) && together.contains(shared)) {
+            var shared = protoNames.getOrDefault(name, name);
+            if (used.contains(name) && sharedTypes.contains(shared)) {
                 own.remove(name);
-                message.getValue().values().forEach(line -> move(contract, shared, line, called));
+                message.getValue()
+                        .values()
+                        .forEach(line -> move(contract, shared, line, protoNames));
             }
         }
-        moved.add(new Contract(contract.name(), contract.shapes(), new NumberLock(own, called)));
+        moved.add(
+                new Contract(contract.name(), contract.shapes(), new NumberLock(own, protoNames)));
     }
 
-    private void move(Contract contract, String message, Line line, Map<String, String> called) {
+    private void move(
+            Contract contract, String message, Line line, Map<String, String> protoNames) {
         var type = line.type();
         var named =
-                WORD.matcher(type).replaceAll(it -> called.getOrDefault(it.group(), it.group()));
-        var there = lines.computeIfAbsent(message, _ -> new HashMap<>());
-        var moved = line.of(type.equals(NumberLock.CONSTANT) ? type : named);
-        for (var other : there.values()) {
+                WORD.matcher(type)
+                        .replaceAll(it -> protoNames.getOrDefault(it.group(), it.group()));
+        var sharedLines = lines.computeIfAbsent(message, _ -> new HashMap<>());
+        var moved = line.withType(type.equals(NumberLock.CONSTANT) ? type : named);
+        for (var other : sharedLines.values()) {
             boolean isSame = other.name().equals(moved.name());
             if (isSame != (other.number() == moved.number())
                     || (isSame && !other.type().equals(moved.type()))) {
                 problems.computeIfAbsent(contract.name(), _ -> new ArrayList<>())
-                        .add(new Problem(Origin.NONE, differs(contract, message, moved, other)));
+                        .add(
+                                new Problem(
+                                        Origin.NONE,
+                                        conflictMessage(contract, message, moved, other)));
                 return;
             }
         }
-        var known = there.get(moved.name());
+        var known = sharedLines.get(moved.name());
         if (known == null || known.isRemoved()) {
-            there.put(moved.name(), moved);
+            sharedLines.put(moved.name(), moved);
         }
     }
 
-    private static String differs(Contract contract, String message, Line line, Line other) {
+    private static String conflictMessage(
+            Contract contract, String message, Line line, Line other) {
         return ("%s.%s is %s with number %d in the lock of %s, but another interface of the package"
                         + " says that %s is %s with number %d; delete the line that no client"
                         + " uses")

@@ -1,6 +1,6 @@
 package io.doudou.generator.shape;
 
-import io.doudou.generator.model.Content;
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
@@ -25,13 +25,13 @@ public final class Procedures {
      * OpenAPI documents specify.
      */
     public static boolean isProcedure(Service service, Method method) {
-        return !service.profile().remote()
+        return !service.settings().remote()
                 && !hasFiles(method)
-                && !method.givesContent()
-                && method.consumes() != Content.RAW
-                && !hasMoreThanStream(method)
-                && !isWrittenOtherwise(method)
-                && !hasChanges(service, method);
+                && !method.returnsRaw()
+                && method.consumes() != BodyKind.RAW
+                && !hasParametersBesideStream(method)
+                && !usesQueryStyle(method)
+                && !usesJsonOnlyType(service, method);
     }
 
     /** Interface and method: {@code Greeter.Hello}. */
@@ -45,41 +45,42 @@ public final class Procedures {
     }
 
     /** Whether a parameter uses a serialization style that exists only in queries and forms. */
-    private static boolean isWrittenOtherwise(Method method) {
+    private static boolean usesQueryStyle(Method method) {
         return method.parameters().stream()
                 .map(Parameter::hints)
-                .anyMatch(hints -> hints.isSpread() || !hints.separator().isEmpty());
+                .anyMatch(hints -> hints.isFlattened() || !hints.separator().isEmpty());
     }
 
-    private static boolean hasChanges(Service service, Method method) {
+    private static boolean usesJsonOnlyType(Service service, Method method) {
         var seen = new HashSet<Type>();
-        return hasChange(service, method.result(), seen)
+        return isJsonOnly(service, method.result(), seen)
                 || method.parameters().stream()
-                        .anyMatch(parameter -> hasChange(service, parameter.use(), seen));
+                        .anyMatch(parameter -> isJsonOnly(service, parameter.use(), seen));
     }
 
-    private static boolean hasChange(Service service, TypeUse use, Set<Type> seen) {
+    private static boolean isJsonOnly(Service service, TypeUse use, Set<Type> seen) {
         return switch (use.type()) {
             case Type.ChangeOf _, Type.Anything _ -> true;
             case Type.Reference reference ->
-                    seen.add(reference) && hasChange(service, service.declaration(reference), seen);
-            default -> use.contained().filter(each -> hasChange(service, each, seen)).isPresent();
+                    seen.add(reference)
+                            && isJsonOnly(service, service.declaration(reference), seen);
+            default -> use.contained().filter(each -> isJsonOnly(service, each, seen)).isPresent();
         };
     }
 
-    private static boolean hasChange(Service service, Declaration declaration, Set<Type> seen) {
+    private static boolean isJsonOnly(Service service, Declaration declaration, Set<Type> seen) {
         return switch (declaration) {
             case Declaration.RecordType record ->
                     record.components().stream()
                             .anyMatch(
                                     each ->
-                                            each.hints().isSpread()
-                                                    || hasChange(service, each.use(), seen));
+                                            each.hints().isFlattened()
+                                                    || isJsonOnly(service, each.use(), seen));
             case Declaration.ChoiceType choice ->
                     choice.discriminator().isEmpty()
-                            || choice.shapes().stream()
+                            || choice.variants().stream()
                                     .map(each -> TypeUse.of(each.type()))
-                                    .anyMatch(each -> hasChange(service, each, seen));
+                                    .anyMatch(each -> isJsonOnly(service, each, seen));
             case Declaration.EnumType _ -> false;
         };
     }
@@ -87,12 +88,12 @@ public final class Procedures {
     /**
      * A streaming procedure sends only the stream's elements, so it cannot have other parameters.
      */
-    private static boolean hasMoreThanStream(Method method) {
+    private static boolean hasParametersBesideStream(Method method) {
         return method.takesStream() && method.parameters().size() > 1;
     }
 
     /** Whether the only parameter is the JSON body. */
-    public static boolean takesBodyAlone(Method method) {
+    public static boolean hasOnlyBody(Method method) {
         return method.parameters().size() == 1
                 && method.parameters().getFirst().place() == Place.BODY;
     }

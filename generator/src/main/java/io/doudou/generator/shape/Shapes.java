@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param messages those of the service's own types, then generated wrapper messages
  */
 public record Shapes(
-        List<Constants> enums,
+        List<EnumDescriptor> enums,
         List<Message> messages,
         List<Procedure> procedures,
         List<Topic> topics) {
@@ -29,7 +29,7 @@ public record Shapes(
     }
 
     /** Whether everything was generated from a {@code .proto} file, ignoring well-known types. */
-    public boolean isFromFile() {
+    public boolean isFromProto() {
         var own =
                 messages.stream()
                         .filter(each -> !each.isWellKnown())
@@ -54,16 +54,16 @@ public record Shapes(
      * @param list the constants, sorted by number
      * @param removed the reserved numbers and names
      */
-    public record Constants(
+    public record EnumDescriptor(
             String name, String owner, String doc, List<Constant> list, List<Removed> removed) {
 
-        public Constants {
+        public EnumDescriptor {
             list = List.copyOf(list);
             removed = List.copyOf(removed);
         }
 
-        Constants renamed(UnaryOperator<String> names) {
-            return new Constants(names.apply(name), owner, doc, list, removed);
+        EnumDescriptor renamed(UnaryOperator<String> names) {
+            return new EnumDescriptor(names.apply(name), owner, doc, list, removed);
         }
     }
 
@@ -99,7 +99,9 @@ public record Shapes(
                     form,
                     discriminator,
                     doc,
-                    fields.stream().map(field -> field.of(names.apply(field.type()))).toList(),
+                    fields.stream()
+                            .map(field -> field.withType(names.apply(field.type())))
+                            .toList(),
                     removed);
         }
 

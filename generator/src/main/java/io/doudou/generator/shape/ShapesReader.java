@@ -16,7 +16,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Wire;
 import io.doudou.generator.shape.Shapes.Constant;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class ShapesReader {
     private final List<Declaration.ChoiceType> choices;
     private final Set<String> taken = new HashSet<>();
     private final Map<String, String> wrappers = new HashMap<>();
-    private final List<Message> around = new ArrayList<>();
+    private final List<Message> syntheticMessages = new ArrayList<>();
 
     private ShapesReader(Service service) {
         this.service = service;
@@ -68,7 +68,7 @@ public final class ShapesReader {
         var reader = new ShapesReader(topics.contract());
         var list = new ArrayList<Shapes.Topic>();
         for (var topic : topics.list()) {
-            list.add(new Shapes.Topic(topic.name(), reader.whole(body(topic.event().use()))));
+            list.add(new Shapes.Topic(topic.name(), reader.messageName(body(topic.event().use()))));
         }
         return reader.shapes(List.of(), list);
     }
@@ -82,7 +82,7 @@ public final class ShapesReader {
     }
 
     private Shapes shapes(List<Shapes.Procedure> procedures, List<Shapes.Topic> topics) {
-        var enums = new ArrayList<Constants>();
+        var enums = new ArrayList<EnumDescriptor>();
         var messages = new ArrayList<Message>();
         for (var declaration : service.declarations()) {
             switch (declaration) {
@@ -96,19 +96,19 @@ public final class ShapesReader {
                         messages.add(isOneof(choice) ? oneof(choice) : choice(choice));
             }
         }
-        messages.addAll(around);
+        messages.addAll(syntheticMessages);
         var shapes = new Shapes(enums, messages, procedures, topics);
-        return shapes.isFromFile() ? new FileNames(service, shapes).named() : shapes;
+        return shapes.isFromProto() ? new ProtoFileNames(service, shapes).named() : shapes;
     }
 
-    private static Constants constants(Declaration.EnumType type) {
+    private static EnumDescriptor constants(Declaration.EnumType type) {
         var list = new ArrayList<Constant>();
         for (var each : type.constants()) {
             var wire = each.wire();
             var number = wire.isFromProto() ? wire.number() : list.size();
             list.add(new Constant(number, each.wireName(), wire.isFromProto(), each.doc()));
         }
-        return new Constants(
+        return new EnumDescriptor(
                 type.name(), type.javaName().canonicalName(), type.doc(), list, List.of());
     }
 
@@ -123,14 +123,14 @@ public final class ShapesReader {
 
     private static Message choice(Declaration.ChoiceType choice) {
         var fields = new ArrayList<Field>();
-        for (var shape : choice.shapes()) {
+        for (var variant : choice.variants()) {
             fields.add(
                     new Field(
                             fields.size() + 1,
-                            shape.tag(),
+                            variant.tag(),
                             Cardinality.OPTIONAL,
                             FieldKind.MESSAGE,
-                            shape.type().name(),
+                            variant.type().name(),
                             false,
                             "",
                             choice.origin()));
@@ -141,9 +141,9 @@ public final class ShapesReader {
     /** Each of its records holds one field of the message that contains the oneof. */
     private Message oneof(Declaration.ChoiceType choice) {
         var fields = new ArrayList<Field>();
-        for (var shape : choice.shapes()) {
-            var each = component(shape);
-            add(fields, shape.tag(), each.use(), each.wire(), each.doc(), choice.origin());
+        for (var variant : choice.variants()) {
+            var each = component(variant);
+            add(fields, variant.tag(), each.use(), each.wire(), each.doc(), choice.origin());
         }
         var optional = new ArrayList<Field>();
         fields.stream()
@@ -153,13 +153,13 @@ public final class ShapesReader {
     }
 
     private boolean isOneof(Declaration.ChoiceType choice) {
-        return choice.shapes().stream()
-                .map(shape -> service.record(shape.type()).components())
+        return choice.variants().stream()
+                .map(variant -> service.record(variant.type()).components())
                 .allMatch(all -> all.size() == 1 && all.getFirst().wire().isFromProto());
     }
 
-    private Component component(Declaration.Shape shape) {
-        return service.record(shape.type()).components().getFirst();
+    private Component component(Declaration.Variant variant) {
+        return service.record(variant.type()).components().getFirst();
     }
 
     /** Whether a record only wraps one field of a oneof. */
@@ -203,19 +203,19 @@ public final class ShapesReader {
 
     /** The request message: the body, or a message with one field for each flattened parameter. */
     private String request(Method method) {
-        if (Procedures.takesBodyAlone(method) || isSpreadMessage(method)) {
-            return whole(body(method.parameters().getFirst().use()));
+        if (Procedures.hasOnlyBody(method) || isFlattenedMessage(method)) {
+            return messageName(body(method.parameters().getFirst().use()));
         }
         var name = unique(Procedures.capitalised(method.name()) + "Request");
         var fields = new ArrayList<Field>();
         method.parameters().forEach(parameter -> addLeaves(parameter, false, fields));
         var owner = service.javaName().canonicalName() + "." + method.name();
-        around.add(message(name, owner, Form.RECORD, "", "", fields));
+        syntheticMessages.add(message(name, owner, Form.RECORD, "", "", fields));
         return name;
     }
 
     /** Whether the only parameter is a message whose fields are the query parameters. */
-    private static boolean isSpreadMessage(Method method) {
+    private static boolean isFlattenedMessage(Method method) {
         return method.parameters().size() == 1
                 && !method.parameters().getFirst().components().isEmpty()
                 && method.parameters().getFirst().components().stream()
@@ -227,9 +227,9 @@ public final class ShapesReader {
         if (parameter.components().isEmpty()) {
             var use = parameter.use();
             var origin = parameter.origin();
-            var count = count(use, isOptional);
+            var cardinality = cardinality(use, isOptional);
             var name = parameter.wireName();
-            add(fields, name, use, count, parameter.wire(), parameter.doc(), origin);
+            add(fields, name, use, cardinality, parameter.wire(), parameter.doc(), origin);
             return;
         }
         var within = isOptional || parameter.use().nullable();
@@ -241,19 +241,19 @@ public final class ShapesReader {
         if (result.type() instanceof Type.Nothing) {
             return wrappers.computeIfAbsent("", _ -> empty());
         }
-        return whole(result);
+        return messageName(result);
     }
 
     private String empty() {
         var name = unique("Empty");
-        around.add(message(name, Form.RECORD, List.of()));
+        syntheticMessages.add(message(name, Form.RECORD, List.of()));
         return name;
     }
 
     /** The message for a body or result; for a stream, that of its elements. */
-    private String whole(TypeUse use) {
+    private String messageName(TypeUse use) {
         if (use.type() instanceof Type.StreamOf stream) {
-            return whole(stream.element());
+            return messageName(stream.element());
         }
         return isMessage(use) ? ((Type.Reference) use.type()).name() : wrapper(use);
     }
@@ -273,7 +273,7 @@ public final class ShapesReader {
         wrappers.put(label, name);
         var fields = new ArrayList<Field>();
         add(fields, "value", use, Wire.NONE, "", Origin.NONE);
-        around.add(message(name, Form.VALUE, fields));
+        syntheticMessages.add(message(name, Form.VALUE, fields));
         return name;
     }
 
@@ -288,15 +288,15 @@ public final class ShapesReader {
     private void add(
             List<Field> fields, String name, TypeUse use, Wire wire, String doc, Origin origin) {
         boolean isChange = use.type() instanceof Type.ChangeOf;
-        var held = use.type() instanceof Type.ChangeOf change ? change.value() : use;
-        add(fields, name, held, count(held, isChange), wire, doc, origin);
+        var value = use.type() instanceof Type.ChangeOf change ? change.value() : use;
+        add(fields, name, value, cardinality(value, isChange), wire, doc, origin);
     }
 
     private void add(
             List<Field> fields,
             String name,
             TypeUse use,
-            Cardinality count,
+            Cardinality cardinality,
             Wire wire,
             String doc,
             Origin origin) {
@@ -304,21 +304,22 @@ public final class ShapesReader {
             fields.add(fieldMask(wire.number(), name, doc, origin));
             return;
         }
-        var single = single(use, count, wire);
+        var valueType = valueType(use, cardinality, wire);
         var number = wire.isFromProto() ? wire.number() : fields.size() + 1;
         if (wire.isOneof()) {
             number = numberOf((Type.ChoiceRef) use.value().type());
         }
-        var kind = single.kind();
+        var kind = valueType.kind();
         boolean isFixed = wire.isFromProto();
-        fields.add(new Field(number, name, count, kind, single.type(), isFixed, doc, origin));
+        fields.add(
+                new Field(number, name, cardinality, kind, valueType.type(), isFixed, doc, origin));
     }
 
     /** {@code FieldMask}, the only well-known type that is a list in Java. */
     private Field fieldMask(int number, String name, String doc, Origin origin) {
         if (taken.add(FIELD_MASK)) {
             var paths = onlyField("paths", Cardinality.MANY, FieldKind.STRING);
-            around.add(message(FIELD_MASK, Form.VALUE, List.of(paths)));
+            syntheticMessages.add(message(FIELD_MASK, Form.VALUE, List.of(paths)));
         }
         return new Field(
                 number,
@@ -333,13 +334,13 @@ public final class ShapesReader {
 
     /** The smallest number of a oneof's fields. */
     private int numberOf(Type.ChoiceRef reference) {
-        return service.choice(reference).shapes().stream()
-                .mapToInt(shape -> component(shape).wire().number())
+        return service.choice(reference).variants().stream()
+                .mapToInt(variant -> component(variant).wire().number())
                 .min()
                 .orElseThrow();
     }
 
-    private static Cardinality count(TypeUse use, boolean isOptional) {
+    private static Cardinality cardinality(TypeUse use, boolean isOptional) {
         var value = use.value();
         var mayBeAbsent = isOptional || use.nullable();
         if (value.element().isPresent()) {
@@ -352,33 +353,33 @@ public final class ShapesReader {
     }
 
     /** The protobuf type of a single value. */
-    private record Single(FieldKind kind, String type) {}
+    private record ValueType(FieldKind kind, String type) {}
 
-    private Single single(TypeUse use, Cardinality count, Wire wire) {
+    private ValueType valueType(TypeUse use, Cardinality cardinality, Wire wire) {
         var value = use.value();
-        return switch (count) {
+        return switch (cardinality) {
             case ONE, OPTIONAL -> type(value.type(), wire);
-            case MANY, OPTIONAL_MANY -> single(value.element().orElseThrow(), wire);
-            case MAP, OPTIONAL_MAP -> single(((Type.MapOf) value.type()).value(), wire);
+            case MANY, OPTIONAL_MANY -> valueType(value.element().orElseThrow(), wire);
+            case MAP, OPTIONAL_MAP -> valueType(((Type.MapOf) value.type()).value(), wire);
         };
     }
 
     /**
      * The type of a collection element, which protobuf requires to be non-null and not repeated.
      */
-    private Single single(TypeUse use, Wire wire) {
+    private ValueType valueType(TypeUse use, Wire wire) {
         var isMany = use.element().isPresent() || use.type() instanceof Type.MapOf;
         return use.nullable() || isMany
-                ? new Single(FieldKind.MESSAGE, wrapper(use))
+                ? new ValueType(FieldKind.MESSAGE, wrapper(use))
                 : type(use.type(), wire);
     }
 
-    private Single type(Type type, Wire wire) {
+    private ValueType type(Type type, Wire wire) {
         if (wire.type().startsWith(Shapes.WELL_KNOWN)) {
-            return new Single(FieldKind.MESSAGE, wellKnown(wire.type(), type));
+            return new ValueType(FieldKind.MESSAGE, wellKnown(wire.type(), type));
         }
         if (type instanceof Type.Scalar && !wire.type().isEmpty()) {
-            return new Single(FieldKind.valueOf(wire.type().toUpperCase(Locale.ROOT)), "");
+            return new ValueType(FieldKind.valueOf(wire.type().toUpperCase(Locale.ROOT)), "");
         }
         return type(type);
     }
@@ -386,11 +387,11 @@ public final class ShapesReader {
     /** Registers a well-known message whose content is a single Java value. */
     private String wellKnown(String name, Type type) {
         if (taken.add(name)) {
-            var seconds = List.<Field>of();
-            around.add(
+            var noFields = List.<Field>of();
+            syntheticMessages.add(
                     switch (name) {
-                        case TIMESTAMP -> message(name, Form.TIMESTAMP, seconds);
-                        case DURATION -> message(name, Form.DURATION, seconds);
+                        case TIMESTAMP -> message(name, Form.TIMESTAMP, noFields);
+                        case DURATION -> message(name, Form.DURATION, noFields);
                         default -> message(name, Form.VALUE, List.of(value(name, type)));
                     });
         }
@@ -408,18 +409,18 @@ public final class ShapesReader {
     }
 
     /** The field of a well-known type that has just one. */
-    private static Field onlyField(String name, Cardinality count, FieldKind kind) {
-        return new Field(1, name, count, kind, "", true, "", Origin.NONE);
+    private static Field onlyField(String name, Cardinality cardinality, FieldKind kind) {
+        return new Field(1, name, cardinality, kind, "", true, "", Origin.NONE);
     }
 
-    private static Single type(Type type) {
+    private static ValueType type(Type type) {
         return switch (type) {
-            case Type.Scalar scalar -> new Single(kind(scalar.kind()), "");
-            case Type.EnumRef reference -> new Single(FieldKind.ENUM, reference.name());
-            case Type.RecordRef reference -> new Single(FieldKind.MESSAGE, reference.name());
-            case Type.ChoiceRef reference -> new Single(FieldKind.MESSAGE, reference.name());
+            case Type.Scalar scalar -> new ValueType(kind(scalar.kind()), "");
+            case Type.EnumRef reference -> new ValueType(FieldKind.ENUM, reference.name());
+            case Type.RecordRef reference -> new ValueType(FieldKind.MESSAGE, reference.name());
+            case Type.ChoiceRef reference -> new ValueType(FieldKind.MESSAGE, reference.name());
             // Never sent: no method that takes or returns it is a procedure.
-            case Type.Anything _ -> new Single(FieldKind.STRING, "");
+            case Type.Anything _ -> new ValueType(FieldKind.STRING, "");
             case Type.ListOf _,
                     Type.SetOf _,
                     Type.ArrayOf _,

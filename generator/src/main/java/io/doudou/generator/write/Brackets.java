@@ -20,13 +20,13 @@ final class Brackets {
 
     /** All indexes of {@code text} outside all brackets. */
     static List<Integer> findAll(String code, String text) {
-        var places = new ArrayList<Integer>();
+        var indexes = new ArrayList<Integer>();
         for (int at = 0; at < code.length(); at = next(code, at)) {
             if (code.startsWith(text, at)) {
-                places.add(at);
+                indexes.add(at);
             }
         }
-        return places;
+        return indexes;
     }
 
     /** Splits the code at each separator that is outside all brackets. */
@@ -42,7 +42,7 @@ final class Brackets {
     }
 
     /** The index after the bracket that closes the one at {@code open}. */
-    static int behind(String code, int open) {
+    static int afterClosing(String code, int open) {
         return next(code, open);
     }
 
@@ -50,7 +50,7 @@ final class Brackets {
     private static int next(String code, int at) {
         char open = code.charAt(at);
         if (open == '"' || open == '\'') {
-            return behindLiteral(code, at);
+            return afterLiteral(code, at);
         }
         if (!isOpening(code, at)) {
             return at + 1;
@@ -62,7 +62,7 @@ final class Brackets {
         return Math.min(inside + 1, code.length());
     }
 
-    private static int behindLiteral(String code, int start) {
+    private static int afterLiteral(String code, int start) {
         int at = start + 1;
         while (at < code.length() && code.charAt(at) != code.charAt(start)) {
             at += code.charAt(at) == '\\' ? 2 : 1;

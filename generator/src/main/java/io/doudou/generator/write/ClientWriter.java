@@ -72,7 +72,7 @@ final class ClientWriter {
                 .addStatement(
                         "return new $T($L)",
                         client,
-                        ErrorCode.form(service, names)
+                        ErrorFormCode.form(service, names)
                                 .map(form -> CodeBlock.of("client.errors($L)", form))
                                 .orElse(CodeBlock.of("client")))
                 .build();
@@ -93,7 +93,7 @@ final class ClientWriter {
                     types.of(parameter.use()), locals.newName(parameter.name(), parameter));
         }
         var field = isParameter(method, "client") ? "this.client" : "client";
-        var server = method.notes().server();
+        var server = method.settings().server();
         var client =
                 server.isEmpty()
                         ? CodeBlock.of("$L", field)
@@ -126,16 +126,17 @@ final class ClientWriter {
         if (method.idempotent() && !method.verb().isIdempotent()) {
             call.add(".idempotent()");
         }
-        if (method.notes().isMultipart()) {
+        if (method.settings().isMultipart()) {
             call.add(".multipart()");
         }
-        service.profile()
+        service.settings()
                 .version()
                 .ifPresent(each -> call.add(".version($S, $S)", each.header(), each.value()));
         ProcedureCode.name(service, method)
                 .ifPresent(each -> call.add(".procedure($L, $L)", each, shapes(method)));
         for (var parameter : method.parameters()) {
-            addLinks(parameter, CodeBlock.of("$L", parameter.name()), CodeBlock.of(""), call);
+            addBuilderCalls(
+                    parameter, CodeBlock.of("$L", parameter.name()), CodeBlock.of(""), call);
         }
         return call.build();
     }
@@ -145,10 +146,10 @@ final class ClientWriter {
      *
      * @param absent begins a conditional expression if an enclosing record may be null
      */
-    private void addLinks(
+    private void addBuilderCalls(
             Parameter parameter, CodeBlock value, CodeBlock absent, CodeBlock.Builder call) {
         if (parameter.components().isEmpty()) {
-            call.add(link(parameter, value, absent));
+            call.add(builderCall(parameter, value, absent));
             return;
         }
         var use = parameter.use();
@@ -161,11 +162,12 @@ final class ClientWriter {
             outer = CodeBlock.of("$L$L == null ? null : ", absent, value);
         }
         for (var component : parameter.components()) {
-            addLinks(component, CodeBlock.of("$L.$L()", inner, component.name()), outer, call);
+            addBuilderCalls(
+                    component, CodeBlock.of("$L.$L()", inner, component.name()), outer, call);
         }
     }
 
-    private CodeBlock link(Parameter parameter, CodeBlock value, CodeBlock absent) {
+    private CodeBlock builderCall(Parameter parameter, CodeBlock value, CodeBlock absent) {
         var use = parameter.use();
         return switch (parameter.place()) {
             case BODY ->
@@ -198,7 +200,7 @@ final class ClientWriter {
         var use = parameter.use();
         var place = parameter.place().name().toLowerCase(Locale.ROOT);
         var separator = parameter.hints().separator();
-        if (parameter.hints().isSpread()) {
+        if (parameter.hints().isFlattened()) {
             return CodeBlock.of(
                     ".$LObject($S, $L, $L)",
                     place,
@@ -239,11 +241,11 @@ final class ClientWriter {
     }
 
     private CodeBlock result(Method method, CodeBlock client, String call) {
-        if (method.givesContent()) {
-            var way = RawBody.method(method.result());
+        if (method.returnsRaw()) {
+            var clientMethod = RawBody.method(method.result());
             return method.success().form() == Success.Form.PLAIN
-                    ? CodeBlock.of("return $L.$L($L)", client, way, call)
-                    : CodeBlock.of("return $L.$LReply($L)", client, way, call);
+                    ? CodeBlock.of("return $L.$L($L)", client, clientMethod, call)
+                    : CodeBlock.of("return $L.$LReply($L)", client, clientMethod, call);
         }
         if (method.success().form() != Success.Form.PLAIN) {
             var form = method.success().form().name().toLowerCase(Locale.ROOT);
@@ -258,10 +260,10 @@ final class ClientWriter {
                     CodeBlock.of(
                             "return $L.$L$L($L, $L)",
                             client,
-                            method.givesStream()
+                            method.returnsStream()
                                     ? CodeBlock.of("")
                                     : names.witness(types.boxed(method.result())),
-                            method.givesStream() ? "items" : "json",
+                            method.returnsStream() ? "items" : "json",
                             call,
                             names.codec(method));
         };

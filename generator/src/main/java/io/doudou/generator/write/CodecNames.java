@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  */
 final class CodecNames {
 
-    private static final Pattern HUMP =
+    private static final Pattern WORD_BOUNDARY =
             Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
     private final CodecPieces pieces;
@@ -36,7 +36,7 @@ final class CodecNames {
     /** The name of each record's field table and of each enum's {@code Scalar}, by type name. */
     private final Map<String, String> constants = new HashMap<>();
 
-    private final Set<String> ofConstants = new HashSet<>();
+    private final Set<String> takenConstants = new HashSet<>();
 
     /** Methods that write the fields of a record without the object around them. */
     private final Map<String, String> fieldsMethods = new HashMap<>();
@@ -61,7 +61,7 @@ final class CodecNames {
 
     /** Whether a parameter needs a JSON codec: as the body, or as a {@code @DeepObject}. */
     static boolean isJson(Parameter parameter) {
-        return parameter.place() == Place.BODY || parameter.hints().isSpread();
+        return parameter.place() == Place.BODY || parameter.hints().isFlattened();
     }
 
     /**
@@ -75,7 +75,7 @@ final class CodecNames {
             case Declaration.EnumType _ ->
                     constants.put(declaration.name(), uniqueConstant(upper(name) + "_SCALAR"));
             case Declaration.ChoiceType choice ->
-                    choice.shapes().forEach(shape -> nameFieldsMethod(shape.type()));
+                    choice.variants().forEach(shape -> nameFieldsMethod(shape.type()));
         }
     }
 
@@ -113,7 +113,7 @@ final class CodecNames {
 
     /** As above, with the owner given by name. */
     CodeBlock member(String owner, String name) {
-        return pieces.isOne()
+        return pieces.isSingleClass()
                 ? CodeBlock.of("$L", name)
                 : CodeBlock.of("$T.$L", pieces.owner(owner), name);
     }
@@ -128,7 +128,7 @@ final class CodecNames {
      * compile time of a large service, so the argument is omitted only in small services.
      */
     CodeBlock witness(TypeName type) {
-        return pieces.isOne() ? CodeBlock.of("") : CodeBlock.of("<$T>", type);
+        return pieces.isSingleClass() ? CodeBlock.of("") : CodeBlock.of("<$T>", type);
     }
 
     CodecPieces pieces() {
@@ -197,7 +197,7 @@ final class CodecNames {
 
     /** {@code OrderLine} as {@code ORDER_LINE}. */
     static String upper(String name) {
-        return HUMP.matcher(name).replaceAll("_").toUpperCase(Locale.ROOT);
+        return WORD_BOUNDARY.matcher(name).replaceAll("_").toUpperCase(Locale.ROOT);
     }
 
     /** Makes a name unique both as a method name and as a constant name. */
@@ -211,7 +211,7 @@ final class CodecNames {
 
     private String uniqueConstant(String name) {
         var unique = name;
-        for (int i = 2; taken.contains(unique) || !ofConstants.add(unique); i++) {
+        for (int i = 2; taken.contains(unique) || !takenConstants.add(unique); i++) {
             unique = name + "_" + i;
         }
         return unique;

@@ -18,18 +18,18 @@ final class CodecPieces {
     static final int USE_WEIGHT = 4;
 
     /** The maximum weight for a single class (a component weighs 1); about a fifth of what fits. */
-    private static final int WHOLE_MAX = 2500;
+    private static final int SINGLE_CLASS_MAX = 2500;
 
     private static final int PIECE_MAX = 1000;
 
-    private final ClassName whole;
-    private final boolean isOne;
-    private final Map<String, Integer> places = new HashMap<>();
+    private final ClassName outerClass;
+    private final boolean isSingleClass;
+    private final Map<String, Integer> indexes = new HashMap<>();
     private int weight;
 
-    private CodecPieces(ClassName whole, boolean isOne) {
-        this.whole = whole;
-        this.isOne = isOne;
+    private CodecPieces(ClassName outerClass, boolean isSingleClass) {
+        this.outerClass = outerClass;
+        this.isSingleClass = isSingleClass;
     }
 
     static CodecPieces of(Service service) {
@@ -37,13 +37,14 @@ final class CodecPieces {
         for (var declaration : service.declarations()) {
             weight += weight(declaration);
         }
-        return new CodecPieces(new JavaTypes(service).generated("Json"), weight <= WHOLE_MAX);
+        return new CodecPieces(
+                new JavaTypes(service).generated("Json"), weight <= SINGLE_CLASS_MAX);
     }
 
     static int weight(Declaration declaration) {
         return switch (declaration) {
             case Declaration.RecordType record -> 6 + record.components().size();
-            case Declaration.ChoiceType choice -> 6 + choice.shapes().size();
+            case Declaration.ChoiceType choice -> 6 + choice.variants().size();
             case Declaration.EnumType _ -> USE_WEIGHT;
         };
     }
@@ -51,34 +52,34 @@ final class CodecPieces {
     /** Assigns all members of one {@link CodecNames} name to a class. */
     void add(String name, int itsWeight) {
         weight += itsWeight;
-        places.put(name, weight / PIECE_MAX);
+        indexes.put(name, weight / PIECE_MAX);
     }
 
     /** Assigns a name to the class of another name. */
     void addTo(String name, String other) {
-        places.put(name, place(other));
+        indexes.put(name, indexOf(other));
     }
 
     /** Whether one class holds all. */
-    boolean isOne() {
-        return isOne;
+    boolean isSingleClass() {
+        return isSingleClass;
     }
 
     int count() {
-        return isOne ? 1 : weight / PIECE_MAX + 1;
+        return isSingleClass ? 1 : weight / PIECE_MAX + 1;
     }
 
     /** The index of the class that holds a name, starting at 0. */
-    int place(String name) {
-        return isOne ? 0 : places.getOrDefault(name, 0);
+    int indexOf(String name) {
+        return isSingleClass ? 0 : indexes.getOrDefault(name, 0);
     }
 
     /** The class that has a name. */
     ClassName owner(String name) {
-        return isOne ? whole : piece(place(name));
+        return isSingleClass ? outerClass : piece(indexOf(name));
     }
 
-    ClassName piece(int place) {
-        return whole.nestedClass("Part" + (place + 1));
+    ClassName piece(int index) {
+        return outerClass.nestedClass("Part" + (index + 1));
     }
 }

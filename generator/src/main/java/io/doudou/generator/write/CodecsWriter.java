@@ -31,16 +31,16 @@ final class CodecsWriter {
     private final JavaTypes types;
     private final CodecNames names;
     private final Constants constants;
-    private final ReadCode reading;
-    private final WriteCode writing;
+    private final ReadCode readCode;
+    private final WriteCode writeCode;
 
     CodecsWriter(Service service, CodecNames names) {
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
         this.constants = new Constants(names.constants());
-        this.reading = new ReadCode(service, names, new Limits(constants));
-        this.writing = new WriteCode(service, names);
+        this.readCode = new ReadCode(service, names, new LimitCode(constants));
+        this.writeCode = new WriteCode(service, names);
     }
 
     TypeSpec write() {
@@ -55,12 +55,12 @@ final class CodecsWriter {
                         .addJavadoc(
                                 "How the types of {@link $T} are read and written as JSON.\n",
                                 JavaTypes.className(service.javaName()));
-        if (pieces.isOne()) {
+        if (pieces.isSingleClass()) {
             fields.forEach(each -> all.addFields(each.values()));
         }
         all.addFields(constants.fields())
                 .addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build());
-        if (pieces.isOne()) {
+        if (pieces.isSingleClass()) {
             methods.values().forEach(all::addMethods);
         } else {
             for (int i = 0; i < pieces.count(); i++) {
@@ -71,23 +71,23 @@ final class CodecsWriter {
     }
 
     private TypeSpec piece(
-            int place,
+            int index,
             List<? extends Map<String, FieldSpec>> fields,
             Map<String, List<MethodSpec>> methods) {
         var piece =
-                TypeSpec.classBuilder(names.pieces().piece(place))
+                TypeSpec.classBuilder(names.pieces().piece(index))
                         .addModifiers(Modifier.STATIC, Modifier.FINAL);
         for (var some : fields) {
-            piece.addFields(here(place, some));
+            piece.addFields(membersOfPiece(index, some));
         }
         piece.addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build());
-        here(place, methods).forEach(piece::addMethods);
+        membersOfPiece(index, methods).forEach(piece::addMethods);
         return piece.build();
     }
 
-    private <T> List<T> here(int place, Map<String, T> members) {
+    private <T> List<T> membersOfPiece(int index, Map<String, T> members) {
         return members.entrySet().stream()
-                .filter(member -> names.pieces().place(member.getKey()) == place)
+                .filter(member -> names.pieces().indexOf(member.getKey()) == index)
                 .map(Map.Entry::getValue)
                 .toList();
     }
@@ -102,10 +102,10 @@ final class CodecsWriter {
                         .map(parameter -> CodecNames.body(parameter.use()));
         var results =
                 service.methods().stream()
-                        .filter(method -> !method.givesContent())
+                        .filter(method -> !method.returnsRaw())
                         .map(method -> CodecNames.result(method.result()))
                         .filter(CodecsWriter::isJson);
-        var errors = service.profile().errors().map(each -> TypeUse.of(each.type()));
+        var errors = service.settings().errors().map(each -> TypeUse.of(each.type()));
         errors.ifPresent(use -> roots.put(names.of(use), use));
         Stream.concat(bodies, results).forEach(use -> roots.put(names.of(use), use));
         return List.copyOf(roots.values());
@@ -120,12 +120,12 @@ final class CodecsWriter {
         var type = ParameterizedTypeName.get(ModuleClasses.JSON_CODEC, types.boxed(use));
         return FieldSpec.builder(type, names.constant(use), Modifier.STATIC, Modifier.FINAL)
                 .initializer(
-                        service.options().tolerant() || service.profile().remote()
+                        service.options().tolerant() || service.settings().remote()
                                 ? "$1T.tolerant($1T.$4Lof($2L, $3L))"
                                 : "$1T.$4Lof($2L, $3L)",
                         ModuleClasses.JSON_CODEC,
-                        reading.function(use),
-                        writing.function(use),
+                        readCode.function(use),
+                        writeCode.function(use),
                         names.witness(types.boxed(use)))
                 .build();
     }
@@ -184,14 +184,14 @@ final class CodecsWriter {
         var value = CodeBlock.builder().add("$T.none()", ModuleClasses.JSON_FIELDS);
         var cases = new OneofCases(service, record);
         for (var each : record.components()) {
-            value.add(each.hints().isSpread() ? rest(record, each) : fieldName(each))
+            value.add(each.hints().isFlattened() ? rest(record, each) : fieldName(each))
                     .add(cases.of(each));
         }
         if (service.options().strict() || record.closed()) {
             value.add(".closed($L)", discriminators(record));
         }
-        if (!record.members().equals(Declaration.RecordType.ANY_COUNT)) {
-            value.add(".counted($L, $L)", record.members().min(), record.members().max());
+        if (!record.memberCount().equals(Declaration.RecordType.ANY_COUNT)) {
+            value.add(".counted($L, $L)", record.memberCount().min(), record.memberCount().max());
         }
         return Constants.field(
                 ModuleClasses.JSON_FIELDS, names.fields(record.name()), value.build());
@@ -232,7 +232,7 @@ final class CodecsWriter {
     /** The read and write methods, grouped by type. */
     private SortedMap<String, List<MethodSpec>> methods() {
         var all = new TreeMap<String, List<MethodSpec>>();
-        for (var half : List.of(reading.methods(), writing.methods())) {
+        for (var half : List.of(readCode.methods(), writeCode.methods())) {
             half.forEach(
                     (name, method) ->
                             all.computeIfAbsent(name, _ -> new ArrayList<>()).add(method));

@@ -9,13 +9,13 @@ final class Deprecations {
 
     /** The description of a method, with its deprecation and sunset dates. */
     static String described(Method method) {
-        var notes = method.notes();
-        var days =
+        var notes = method.settings();
+        var dates =
                 (notes.since().isEmpty() ? "" : "Deprecated since " + notes.since() + ". ")
                         + (notes.sunset().isEmpty() ? "" : "Gone on " + notes.sunset() + ".");
-        return days.isEmpty()
+        return dates.isEmpty()
                 ? method.doc()
-                : (method.doc() + (method.doc().isEmpty() ? "" : "\n") + days).strip();
+                : (method.doc() + (method.doc().isEmpty() ? "" : "\n") + dates).strip();
     }
 
     /** Tools that compare documents read {@code x-sunset}. */
@@ -24,6 +24,6 @@ final class Deprecations {
         if (method.deprecated()) {
             members.put("deprecated", true);
         }
-        return members.putText("x-sunset", method.notes().sunset());
+        return members.putText("x-sunset", method.settings().sunset());
     }
 }

@@ -52,12 +52,12 @@ public final class EndpointsWriter {
     }
 
     private static String isStream(Method method) {
-        return Boolean.toString(method.takesStream() || method.givesStream());
+        return Boolean.toString(method.takesStream() || method.returnsStream());
     }
 
     private Json request(Method method) {
-        if (Procedures.takesBodyAlone(method)) {
-            return whole(method.parameters().getFirst().use());
+        if (Procedures.hasOnlyBody(method)) {
+            return rootValue(method.parameters().getFirst().use());
         }
         var name = Procedures.capitalised(method.name()) + "Request";
         return value(name, name, method.leaves().map(this::argument));
@@ -68,12 +68,12 @@ public final class EndpointsWriter {
     }
 
     private Json response(Method method) {
-        return method.result().type() instanceof Type.Nothing ? NULL : whole(method.result());
+        return method.result().type() instanceof Type.Nothing ? NULL : rootValue(method.result());
     }
 
     /** The type of a request or response; for a stream the type of its elements. */
-    private Json whole(TypeUse whole) {
-        var use = whole.type() instanceof Type.StreamOf stream ? stream.element() : whole;
+    private Json rootValue(TypeUse root) {
+        var use = root.type() instanceof Type.StreamOf stream ? stream.element() : root;
         return value(type(use), use, 0);
     }
 

@@ -3,7 +3,7 @@ package io.doudou.generator.write;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 
-import io.doudou.generator.model.Content;
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Method;
@@ -28,11 +28,11 @@ final class InputCode {
     private final JavaTypes types;
     private final CodecNames names;
     private final FlatValues flat;
-    private final Limits limits;
+    private final LimitCode limits;
     private final NameAllocator allocator = new NameAllocator();
     private final IdentityHashMap<Parameter, String> locals = new IdentityHashMap<>();
 
-    InputCode(Service service, CodecNames names, Limits limits) {
+    InputCode(Service service, CodecNames names, LimitCode limits) {
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
@@ -54,12 +54,12 @@ final class InputCode {
                                 taking(method.otherMediaTypes()));
         method.parameters()
                 .forEach(parameter -> code.add(read(parameter, parameter.name(), false)));
-        code.add(known(method)).addStatement("input.throwIfInvalid()");
-        method.parameters().forEach(parameter -> code.add(made(parameter)));
-        var whole = CodeBlock.builder();
-        method.parameters().forEach(parameter -> whole.add(wholeChecks(parameter)));
-        if (!whole.isEmpty()) {
-            code.add(whole.build()).addStatement("input.throwIfInvalid()");
+        code.add(unknownParameterChecks(method)).addStatement("input.throwIfInvalid()");
+        method.parameters().forEach(parameter -> code.add(construct(parameter)));
+        var invariants = CodeBlock.builder();
+        method.parameters().forEach(parameter -> invariants.add(invariantChecks(parameter)));
+        if (!invariants.isEmpty()) {
+            code.add(invariants.build()).addStatement("input.throwIfInvalid()");
         }
         return code.build();
     }
@@ -71,14 +71,15 @@ final class InputCode {
     }
 
     /** Rejects unknown parameters if the service is strict. */
-    private CodeBlock known(Method method) {
+    private CodeBlock unknownParameterChecks(Method method) {
         var code = CodeBlock.builder();
         if (service.options().strict()) {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
-            var keys = leaves.map(leaf -> leaf.wireName() + (leaf.hints().isSpread() ? "[" : ""));
+            var keys =
+                    leaves.map(leaf -> leaf.wireName() + (leaf.hints().isFlattened() ? "[" : ""));
             var names = JavaTypes.literals(keys);
             code.addStatement("input.checkQuery($L)", names);
-            if (method.consumes() == Content.FORM || method.consumes() == Content.MULTIPART) {
+            if (method.consumes() == BodyKind.FORM || method.consumes() == BodyKind.MULTIPART) {
                 code.addStatement("input.checkForm($L)", names);
             }
         }
@@ -113,7 +114,7 @@ final class InputCode {
         locals.put(parameter, local);
         return CodeBlock.builder()
                 .add("$[var $L = ", local)
-                .add(given(parameter, parameter.required() && !inOptional))
+                .add(readExpression(parameter, parameter.required() && !inOptional))
                 .add(";\n$]")
                 .add(checks(parameter, local, inOptional))
                 .build();
@@ -134,11 +135,11 @@ final class InputCode {
             var given =
                     parameter
                             .leaves()
-                            .filter(leaf -> leaf.hints().fallback().isEmpty())
+                            .filter(leaf -> leaf.hints().defaultValue().isEmpty())
                             .map(this::isGiven)
                             .collect(CodeBlock.joining(" || "));
             code.addStatement("boolean $L = $L", local, given.isEmpty() ? "true" : given);
-            parameter.components().forEach(each -> code.add(missing(each, local)));
+            parameter.components().forEach(each -> code.add(requiredChecks(each, local)));
         }
         return code.build();
     }
@@ -149,27 +150,27 @@ final class InputCode {
     }
 
     /** Checks the required components of a record as soon as any component is present. */
-    private CodeBlock missing(Parameter parameter, String given) {
+    private CodeBlock requiredChecks(Parameter parameter, String given) {
         var code = CodeBlock.builder();
         if (!parameter.components().isEmpty() && !parameter.use().nullable()) {
-            parameter.components().forEach(each -> code.add(missing(each, given)));
+            parameter.components().forEach(each -> code.add(requiredChecks(each, given)));
         } else if (parameter.required()) {
-            var holds = CodeBlock.of("!$L || $L", given, isGiven(parameter));
-            code.add(check(parameter, holds, "must be given"));
+            var condition = CodeBlock.of("!$L || $L", given, isGiven(parameter));
+            code.add(check(parameter, condition, "must be given"));
         }
         return code.build();
     }
 
-    private CodeBlock given(Parameter parameter, boolean required) {
+    private CodeBlock readExpression(Parameter parameter, boolean required) {
         var use = parameter.use();
-        var fallback = parameter.hints().fallback();
-        if (fallback.isPresent()) {
+        var defaultValue = parameter.hints().defaultValue();
+        if (defaultValue.isPresent()) {
             return CodeBlock.of(
                     "input.$L($S).orElse($L, $S)",
                     parameter.place().name().toLowerCase(Locale.ROOT),
                     parameter.wireName(),
                     flat.scalar(use),
-                    fallback.get());
+                    defaultValue.get());
         }
         return switch (parameter.place()) {
             case BODY ->
@@ -200,8 +201,8 @@ final class InputCode {
     private CodeBlock bodyCodec(Parameter parameter) {
         var use = parameter.use();
         var codec = names.codec(CodecNames.body(use));
-        boolean isOfMany = use.element().isPresent() || use.type() instanceof Type.MapOf;
-        return isOfMany && parameter.hints().omitsNull()
+        boolean isCollection = use.element().isPresent() || use.type() instanceof Type.MapOf;
+        return isCollection && parameter.hints().omitsNull()
                 ? CodeBlock.of("$T.notNull($L)", ModuleClasses.JSON_CODEC, codec)
                 : codec;
     }
@@ -209,7 +210,7 @@ final class InputCode {
     private CodeBlock text(Parameter parameter, boolean required) {
         var use = parameter.use();
         var place = parameter.place().name().toLowerCase(Locale.ROOT);
-        if (parameter.hints().isSpread()) {
+        if (parameter.hints().isFlattened()) {
             return CodeBlock.of(
                     "input.$LObject($S, $L, $L)",
                     place,
@@ -249,7 +250,7 @@ final class InputCode {
     /** Constraints of a body are checked while it is read. */
     private CodeBlock checks(Parameter parameter, String local, boolean inOptional) {
         var code = CodeBlock.builder();
-        if (parameter.hints().isSpread() && parameter.hints().omitsNull()) {
+        if (parameter.hints().isFlattened() && parameter.hints().omitsNull()) {
             return textCheck(parameter);
         }
         if (CodecNames.isJson(parameter)) {
@@ -258,20 +259,21 @@ final class InputCode {
         var use = parameter.use();
         var value = CodeBlock.of("$L", local);
         if (use.type() instanceof Type.SetOf) {
-            var holds = CodeBlock.of("$T.copyOf($L).size() == $L.size()", Set.class, value, value);
-            code.add(check(parameter, holds, "must not hold an element twice"));
+            var condition =
+                    CodeBlock.of("$T.copyOf($L).size() == $L.size()", Set.class, value, value);
+            code.add(check(parameter, condition, "must not hold an element twice"));
         }
         boolean mayBeAbsent = use.nullable() || (inOptional && parameter.required());
         for (var constraint : use.value().constraints()) {
-            var holds = holds(constraint.limit(), use, value, mayBeAbsent);
-            code.add(check(parameter, holds, constraint.rule()));
+            var condition = condition(constraint.limit(), use, value, mayBeAbsent);
+            code.add(check(parameter, condition, constraint.message()));
         }
         use.element().ifPresent(element -> code.add(elementChecks(parameter, element, value)));
         return code.build();
     }
 
     /** A multi-valued parameter is a list here, empty if absent; a single one is null if absent. */
-    private CodeBlock holds(Limit limit, TypeUse use, CodeBlock value, boolean mayBeAbsent) {
+    private CodeBlock condition(Limit limit, TypeUse use, CodeBlock value, boolean mayBeAbsent) {
         var element = use.element();
         if (element.isEmpty()) {
             return limits.condition(
@@ -286,27 +288,28 @@ final class InputCode {
     private CodeBlock elementChecks(Parameter parameter, TypeUse element, CodeBlock list) {
         var code = CodeBlock.builder();
         for (var constraint : element.constraints()) {
-            var holds = limits.condition(constraint.limit(), element.type(), CodeBlock.of("each"));
+            var condition =
+                    limits.condition(constraint.limit(), element.type(), CodeBlock.of("each"));
             code.addStatement(
                     "input.checkEach($S, $L, each -> $L, $S)",
                     parameter.wireName(),
                     list,
-                    holds,
-                    constraint.rule());
+                    condition,
+                    constraint.message());
         }
         return code.build();
     }
 
-    private static CodeBlock check(Parameter parameter, CodeBlock holds, String rule) {
+    private static CodeBlock check(Parameter parameter, CodeBlock condition, String message) {
         return CodeBlock.builder()
-                .addStatement("input.check($S, $L, $S)", parameter.wireName(), holds, rule)
+                .addStatement("input.check($S, $L, $S)", parameter.wireName(), condition, message)
                 .build();
     }
 
     /** Validates the record-level constraints of a query record after it has been constructed. */
-    private CodeBlock wholeChecks(Parameter parameter) {
+    private CodeBlock invariantChecks(Parameter parameter) {
         return isChecked(parameter)
-                ? wholeChecks(
+                ? invariantChecks(
                         parameter, CodeBlock.of("$L", locals.get(parameter)), CodeBlock.of(""))
                 : CodeBlock.of("");
     }
@@ -316,36 +319,36 @@ final class InputCode {
      *
      * @param absent the conditions for an absent record, each followed by its operator
      */
-    private CodeBlock wholeChecks(Parameter parameter, CodeBlock value, CodeBlock absent) {
+    private CodeBlock invariantChecks(Parameter parameter, CodeBlock value, CodeBlock absent) {
         if (parameter.components().isEmpty()) {
             return CodeBlock.of("");
         }
         var use = parameter.use();
-        var made = value;
+        var instance = value;
         var exempt = absent;
         if (use.type() instanceof Type.OptionalOf optional) {
-            made = Optionals.get(optional, value);
+            instance = Optionals.get(optional, value);
             exempt = CodeBlock.of("$L$L.isEmpty() || ", absent, value);
         } else if (use.nullable()) {
             exempt = CodeBlock.of("$L$L == null || ", absent, value);
         }
         var code = CodeBlock.builder();
-        for (var check : new InvariantCode(limits).of(record(parameter), made)) {
-            var holds =
-                    check.holds().toString().contains(" && ") && !exempt.isEmpty()
-                            ? CodeBlock.of("$L($L)", exempt, check.holds())
-                            : CodeBlock.of("$L$L", exempt, check.holds());
-            code.add(check(parameter, holds, check.rule()));
+        for (var check : new InvariantCode(limits).of(record(parameter), instance)) {
+            var condition =
+                    check.condition().toString().contains(" && ") && !exempt.isEmpty()
+                            ? CodeBlock.of("$L($L)", exempt, check.condition())
+                            : CodeBlock.of("$L$L", exempt, check.condition());
+            code.add(check(parameter, condition, check.message()));
         }
         for (var component : parameter.components()) {
-            var part = CodeBlock.of("$L.$L()", made, component.name());
-            code.add(wholeChecks(component, part, exempt));
+            var part = CodeBlock.of("$L.$L()", instance, component.name());
+            code.add(invariantChecks(component, part, exempt));
         }
         return code.build();
     }
 
     /** Constructs a record whose constructor may reject its values, where that can be reported. */
-    private CodeBlock made(Parameter parameter) {
+    private CodeBlock construct(Parameter parameter) {
         if (!isChecked(parameter)) {
             return CodeBlock.of("");
         }
@@ -364,7 +367,7 @@ final class InputCode {
 
     private boolean isChecked(Parameter parameter) {
         return !parameter.components().isEmpty()
-                && (record(parameter).checked()
+                && (record(parameter).hasConstructor()
                         || !record(parameter).invariants().isEmpty()
                         || parameter.components().stream().anyMatch(this::isChecked));
     }
@@ -373,26 +376,29 @@ final class InputCode {
         var use = parameter.use();
         var local = CodeBlock.of("$L", locals.getOrDefault(parameter, ""));
         if (parameter.components().isEmpty()) {
-            return isBody(parameter) || parameter.hints().isSpread()
-                    ? unread(use, local)
+            return isBody(parameter) || parameter.hints().isFlattened()
+                    ? wrapIfOptional(use, local)
                     : flat.toJava(use, local);
         }
         var parts =
                 parameter.components().stream().map(this::value).collect(CodeBlock.joining(", "));
         var record = record(parameter);
-        var made =
+        var instance =
                 CodeBlock.of(
                         record.arguments().isEmpty() ? "new $T($L)" : "new $T<>($L)",
                         JavaTypes.className(record.javaName()),
                         parts);
         if (use.type() instanceof Type.OptionalOf optional) {
             return CodeBlock.of(
-                    "$1L ? $2T.of($3L) : $2T.empty()", local, Optionals.className(optional), made);
+                    "$1L ? $2T.of($3L) : $2T.empty()",
+                    local,
+                    Optionals.className(optional),
+                    instance);
         }
-        return use.nullable() ? CodeBlock.of("$L ? $L : null", local, made) : made;
+        return use.nullable() ? CodeBlock.of("$L ? $L : null", local, instance) : instance;
     }
 
-    private static CodeBlock unread(TypeUse use, CodeBlock local) {
+    private static CodeBlock wrapIfOptional(TypeUse use, CodeBlock local) {
         return use.type() instanceof Type.OptionalOf optional
                 ? Optionals.ofNullable(optional, local)
                 : local;

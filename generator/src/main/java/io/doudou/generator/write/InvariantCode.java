@@ -12,33 +12,33 @@ import java.util.List;
 final class InvariantCode {
 
     /** A condition and the message for its violation. */
-    record Check(CodeBlock holds, String rule) {}
+    record Check(CodeBlock condition, String message) {}
 
-    private final Limits limits;
+    private final LimitCode limits;
 
-    InvariantCode(Limits limits) {
+    InvariantCode(LimitCode limits) {
         this.limits = limits;
     }
 
-    /** The conditions on {@code made}, an expression that is never null. */
-    List<Check> of(Declaration.RecordType record, CodeBlock made) {
+    /** The conditions on {@code instance}, an expression that is never null. */
+    List<Check> of(Declaration.RecordType record, CodeBlock instance) {
         var checks = new ArrayList<Check>();
         for (var invariant : record.invariants()) {
             var value =
                     invariant.method().isEmpty()
-                            ? made
-                            : CodeBlock.of("$L.$L()", made, invariant.method());
+                            ? instance
+                            : CodeBlock.of("$L.$L()", instance, invariant.method());
             var use = invariant.use();
             for (var constraint : use.constraints()) {
-                var holds =
-                        use.nullable() && !(constraint.limit() instanceof Limit.Given)
+                var condition =
+                        use.nullable() && !(constraint.limit() instanceof Limit.NotNullLimit)
                                 ? limits.condition(
                                         constraint.limit(),
                                         use.type(),
                                         value,
                                         CodeBlock.of("$L == null", value))
                                 : limits.condition(constraint.limit(), use.type(), value);
-                checks.add(new Check(holds, constraint.rule()));
+                checks.add(new Check(condition, constraint.message()));
             }
         }
         return checks;

@@ -72,11 +72,11 @@ final class JavaTypes {
 
     /** The return type of a method, including a wrapper for status and headers. */
     TypeName ofResult(Method method) {
-        var held = boxed(method.result());
+        var argument = boxed(method.result());
         return switch (method.success().form()) {
             case PLAIN -> of(method.result());
-            case CREATED -> ParameterizedTypeName.get(ModuleClasses.CREATED, held);
-            case REPLY -> ParameterizedTypeName.get(ModuleClasses.REPLY, held);
+            case CREATED -> ParameterizedTypeName.get(ModuleClasses.CREATED, argument);
+            case REPLY -> ParameterizedTypeName.get(ModuleClasses.REPLY, argument);
         };
     }
 

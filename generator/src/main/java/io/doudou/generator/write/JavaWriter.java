@@ -119,25 +119,25 @@ public final class JavaWriter {
     }
 
     private SourceText file(TypeSpec type) {
-        var marked = type.toBuilder();
+        var builder = type.toBuilder();
         if (isGeneratedVisible) {
-            marked.addAnnotation(
+            builder.addAnnotation(
                     AnnotationSpec.builder(JavaTypes.className(GENERATED))
                             .addMember("value", "$S", WRITER)
                             .build());
         }
-        if (service.profile().deprecated()) {
-            marked.addAnnotation(ALLOW_DEPRECATED);
+        if (service.settings().deprecated()) {
+            builder.addAnnotation(ALLOW_DEPRECATED);
         }
         // Values may be null until they are validated, which a null checker cannot follow.
-        marked.addAnnotation(ModuleClasses.NULL_UNMARKED);
+        builder.addAnnotation(ModuleClasses.NULL_UNMARKED);
         var packageName = service.javaName().packageName();
         var file =
-                JavaFile.builder(packageName, marked.build())
+                JavaFile.builder(packageName, builder.build())
                         .indent("    ")
                         .skipJavaLangImports(!hidesJavaLang())
                         .build();
-        var text = Lines.broken(file.toString());
+        var text = LineWrapper.wrap(file.toString());
         return new SourceText(new JavaName(packageName, List.of(type.name())), text);
     }
 }

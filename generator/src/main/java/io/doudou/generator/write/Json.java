@@ -60,7 +60,7 @@ sealed interface Json {
         }
 
         /** Adds an array member, unless the list is empty. */
-        Members putAny(String name, List<? extends Json> elements) {
+        Members putIfNotEmpty(String name, List<? extends Json> elements) {
             return elements.isEmpty() ? this : put(name, elements);
         }
 

@@ -30,33 +30,33 @@ final class OneofCases {
         }
         // The other spelling of a case must not be the name of another one.
         record.components().stream()
-                .flatMap(component -> shapes(component).stream())
-                .forEach(shape -> tags.add(shape.tag()));
+                .flatMap(component -> variants(component).stream())
+                .forEach(variant -> tags.add(variant.tag()));
     }
 
     /** The field table entry for a component's cases; empty unless it is a oneof. */
     CodeBlock of(Component component) {
         var code = CodeBlock.builder();
-        for (var shape : shapes(component)) {
-            var tag = shape.tag();
+        for (var variant : variants(component)) {
+            var tag = variant.tag();
             if (taken.add(tag)) {
-                var inFile = ProtoNames.snake(tag);
-                var isFree = !tags.contains(inFile) && taken.add(inFile);
+                var protoName = ProtoNames.snake(tag);
+                var isFree = !tags.contains(protoName) && taken.add(protoName);
                 code.add(
                         isFree
-                                ? CodeBlock.of(".oneof($S, $S)", tag, inFile)
+                                ? CodeBlock.of(".oneof($S, $S)", tag, protoName)
                                 : CodeBlock.of(".oneof($S)", tag));
             }
         }
         return code.build();
     }
 
-    private List<Declaration.Shape> shapes(Component component) {
+    private List<Declaration.Variant> variants(Component component) {
         return component.wire().isOneof()
                         && component.use().type() instanceof Type.OptionalOf optional
                         && optional.value().type() instanceof Type.ChoiceRef ref
                         && service.declaration(ref) instanceof Declaration.ChoiceType choice
-                ? choice.shapes()
+                ? choice.variants()
                 : List.of();
     }
 }

@@ -40,13 +40,13 @@ public enum OpenApiDialect {
     }
 
     /** A reference with sibling members, which 3.0 ignores unless the reference is wrapped. */
-    Json.Members reference(Json.Members reference, Json.Members beside) {
-        if (beside.isEmpty()) {
+    Json.Members reference(Json.Members reference, Json.Members siblings) {
+        if (siblings.isEmpty()) {
             return reference;
         }
         return switch (this) {
-            case V3_0 -> Json.object().put("allOf", List.of(reference)).putAll(beside);
-            case V3_1 -> reference.putAll(beside);
+            case V3_0 -> Json.object().put("allOf", List.of(reference)).putAll(siblings);
+            case V3_1 -> reference.putAll(siblings);
         };
     }
 

@@ -1,11 +1,11 @@
 package io.doudou.generator.write;
 
-import io.doudou.generator.model.Content;
+import io.doudou.generator.model.ApiMetadata;
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Declaration;
-import io.doudou.generator.model.Description;
 import io.doudou.generator.model.FaultDoc;
+import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
-import io.doudou.generator.model.Profile;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class OpenApiWriter {
 
     /** The media type of a stream with one JSON value per line. */
-    static final String LINES = "application/x-ndjson";
+    static final String NDJSON = "application/x-ndjson";
 
     private static final String JSON = "application/json";
 
@@ -44,15 +44,15 @@ public final class OpenApiWriter {
     private final SchemaWriter schemas;
     private final RequestWriter requests;
     private final ProblemSchema problem;
-    private final Description description;
+    private final ApiMetadata metadata;
 
     private OpenApiWriter(Service service, OpenApiDialect dialect) {
         this.service = service;
         this.dialect = dialect;
         this.schemas = new SchemaWriter(dialect);
         this.requests = new RequestWriter(schemas);
-        this.problem = ProblemSchema.beside(service.declarations());
-        this.description = service.profile().description();
+        this.problem = ProblemSchema.avoiding(service.declarations());
+        this.metadata = service.settings().metadata();
     }
 
     /** The document's text. */
@@ -68,13 +68,13 @@ public final class OpenApiWriter {
                         .put("tags", tags())
                         .put("paths", paths())
                         .put("components", components());
-        return document.putAny("security", LoginSchema.security(description.security()));
+        return document.putIfNotEmpty("security", SecuritySchema.security(metadata.security()));
     }
 
     private List<Json> servers() {
-        return description.servers().isEmpty()
+        return metadata.servers().isEmpty()
                 ? List.of(Json.object().put("url", "/"))
-                : description.servers().stream().map(Json::of).toList();
+                : metadata.servers().stream().map(Json::of).toList();
     }
 
     private Json.Members info() {
@@ -83,29 +83,29 @@ public final class OpenApiWriter {
                         .put("title", title())
                         .putText("description", service.doc())
                         .put("version", service.options().version());
-        description.info().forEach((name, value) -> info.put(name, Json.of(value)));
+        metadata.info().forEach((name, value) -> info.put(name, Json.of(value)));
         return info;
     }
 
     /** The interface name is the tag, unless tags are declared. */
     private List<Json> tags() {
         var tags = new LinkedHashMap<Object, Json>();
-        if (description.groups().isEmpty()) {
+        if (metadata.defaultTags().isEmpty()) {
             tags.put(
                     title(),
                     Json.object().put("name", title()).putText("description", service.doc()));
         }
-        for (var tag : description.tags()) {
+        for (var tag : metadata.tags()) {
             tags.put(String.valueOf(tag.get("name")), Json.of(tag));
         }
         return List.copyOf(tags.values());
     }
 
     private List<String> tags(Method method) {
-        var own = method.notes().tags();
+        var own = method.settings().tags();
         return !own.isEmpty()
                 ? own
-                : description.groups().isEmpty() ? List.of(title()) : description.groups();
+                : metadata.defaultTags().isEmpty() ? List.of(title()) : metadata.defaultTags();
     }
 
     private String title() {
@@ -126,13 +126,13 @@ public final class OpenApiWriter {
     private Json.Members components() {
         var types = Json.object();
         service.declarations().forEach(type -> schemas.putComponents(types, type, service));
-        if (service.profile().errors().isEmpty()) {
+        if (service.settings().errors().isEmpty()) {
             types.put(problem.name(), problem.schema());
         }
         return Json.object()
                 .put("schemas", types)
                 .put("responses", commonResponses())
-                .putAll(LoginSchema.of(service));
+                .putAll(SecuritySchema.of(service));
     }
 
     /** The error responses that most operations share. */
@@ -149,12 +149,12 @@ public final class OpenApiWriter {
                         .putText("summary", firstSentence(method.doc()))
                         .putText("description", Deprecations.described(method))
                         .put("operationId", method.name())
-                        .putAny("parameters", parameters(method));
-        if (method.consumes() != Content.NONE) {
+                        .putIfNotEmpty("parameters", parameters(method));
+        if (method.consumes() != BodyKind.NONE) {
             operation.put("requestBody", requests.body(method));
         }
         operation
-                .putAll(LoginSchema.of(service, method))
+                .putAll(SecuritySchema.of(service, method))
                 .put("responses", responses(method))
                 .putAll(Deprecations.members(method));
         return operation;
@@ -162,11 +162,11 @@ public final class OpenApiWriter {
 
     private List<Json.Members> parameters(Method method) {
         var parameters = new ArrayList<>(requests.parameters(method));
-        service.profile().version().ifPresent(version -> parameters.add(header(version)));
+        service.settings().version().ifPresent(version -> parameters.add(header(version)));
         return parameters;
     }
 
-    private static Json.Members header(Profile.Version version) {
+    private static Json.Members header(InterfaceSettings.Version version) {
         var value = Json.texts(List.of(version.value()));
         return Json.object()
                 .put("name", version.header())
@@ -185,7 +185,7 @@ public final class OpenApiWriter {
         var responses = Json.object();
         putResult(responses, method);
         var faults = faults(method);
-        var invalid = Integer.toString(method.notes().invalidStatus());
+        var invalid = Integer.toString(method.settings().invalidStatus());
         if (!method.parameters().isEmpty() && !faults.containsKey(invalid)) {
             responses.put(invalid, common(INVALID));
         }
@@ -198,8 +198,8 @@ public final class OpenApiWriter {
     }
 
     private void putResult(Json.Members responses, Method method) {
-        if (method.givesContent()) {
-            var content = Json.content(method.notes().mediaType(), schemas.raw(method.result()));
+        if (method.returnsRaw()) {
+            var content = Json.content(method.settings().mediaType(), schemas.raw(method.result()));
             responses.put(
                     status(method, "200"),
                     described(method.resultDoc(), "The result.").putAll(content));
@@ -243,23 +243,23 @@ public final class OpenApiWriter {
      * has no detailed schema, because the file describes it better.
      */
     private Json.Members result(Method method, TypeUse result) {
-        var type = method.givesNamedJson() ? method.notes().mediaType() : JSON;
+        var type = method.returnsCustomJson() ? method.settings().mediaType() : JSON;
         var schema = Json.object().put("schema", schemas.ofValue(result, ""));
         var content = Json.object().put(type, schema);
-        if (!method.notes().xmlType().isEmpty()) {
-            content.put(method.notes().xmlType(), schema);
+        if (!method.settings().xmlType().isEmpty()) {
+            content.put(method.settings().xmlType(), schema);
         }
-        return result.value().type() instanceof Type.Reference message && isFromFile(message)
-                ? content.put(PROTOBUF_JSON, Json.object().put("schema", inFile(message)))
+        return result.value().type() instanceof Type.Reference message && isFromProto(message)
+                ? content.put(PROTOBUF_JSON, Json.object().put("schema", protobufSchema(message)))
                 : content;
     }
 
-    private boolean isFromFile(Type.Reference message) {
+    private boolean isFromProto(Type.Reference message) {
         return service.declaration(message) instanceof Declaration.RecordType record
                 && record.components().stream().anyMatch(field -> field.wire().isFromProto());
     }
 
-    private static Json.Members inFile(Type.Reference message) {
+    private static Json.Members protobufSchema(Type.Reference message) {
         return Json.object()
                 .put("type", "object")
                 .put(
@@ -269,12 +269,13 @@ public final class OpenApiWriter {
                                 + " of the .proto file, in protobuf's JSON mapping.");
     }
 
-    private static String status(Method method, String usual) {
+    private static String status(Method method, String defaultStatus) {
         var success = method.success();
         return switch (success.form()) {
             case CREATED -> "201";
             case REPLY -> "2XX";
-            case PLAIN -> success.status() == 0 ? usual : Integer.toString(success.status());
+            case PLAIN ->
+                    success.status() == 0 ? defaultStatus : Integer.toString(success.status());
         };
     }
 
@@ -282,7 +283,7 @@ public final class OpenApiWriter {
     private Json.Members streams(Type.StreamOf stream) {
         var events = Json.object().put("type", "string");
         return Json.object()
-                .put(LINES, Json.object().put("schema", schemas.ofValue(stream.element(), "")))
+                .put(NDJSON, Json.object().put("schema", schemas.ofValue(stream.element(), "")))
                 .put("text/event-stream", Json.object().put("schema", events));
     }
 
@@ -313,8 +314,10 @@ public final class OpenApiWriter {
     }
 
     private Json.Members failure(String doc) {
-        var errors = service.profile().errors();
-        var type = errors.map(Profile.ErrorType::mediaType).orElse("application/problem+json");
+        var errors = service.settings().errors();
+        var type =
+                errors.map(InterfaceSettings.ErrorType::mediaType)
+                        .orElse("application/problem+json");
         var name = errors.map(each -> each.type().name()).orElse(problem.name());
         return described(doc, "A failure.").putAll(Json.content(type, schemas.reference(name, "")));
     }

@@ -3,7 +3,7 @@ package io.doudou.generator.write;
 import io.doudou.generator.shape.NumberLock;
 import io.doudou.generator.shape.Shapes;
 import io.doudou.generator.shape.Shapes.Constant;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 import io.doudou.protobuf.ProtoNames;
 
@@ -32,7 +32,7 @@ public final class PackageFiles {
     public PackageFiles(String packageName, Collection<Shapes> all, Set<String> sharedNames) {
         this.packageName = packageName;
         this.sharedNames = Set.copyOf(sharedNames);
-        var enums = new TreeMap<String, Constants>();
+        var enums = new TreeMap<String, EnumDescriptor>();
         var messages = new TreeMap<String, Message>();
         for (var each : all) {
             each.enums().forEach(type -> enums.putIfAbsent(type.name(), type));
@@ -49,7 +49,7 @@ public final class PackageFiles {
                         List.of());
     }
 
-    private static ProtoNames names(Set<String> messages, Map<String, Constants> enums) {
+    private static ProtoNames names(Set<String> messages, Map<String, EnumDescriptor> enums) {
         var types = new ArrayList<>(messages);
         types.addAll(enums.keySet());
         var constants =

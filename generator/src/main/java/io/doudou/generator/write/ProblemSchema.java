@@ -12,7 +12,7 @@ import java.util.List;
 record ProblemSchema(String name) {
 
     /** Chooses a name that does not collide with the service's own types. */
-    static ProblemSchema beside(List<Declaration> declarations) {
+    static ProblemSchema avoiding(List<Declaration> declarations) {
         var taken = declarations.stream().anyMatch(type -> type.name().equals("Problem"));
         return new ProblemSchema(taken ? "Problem.Document" : "Problem");
     }

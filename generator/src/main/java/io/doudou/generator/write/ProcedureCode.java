@@ -26,6 +26,6 @@ final class ProcedureCode {
                         "$S, $T.$L",
                         Procedures.endpoint(service, method),
                         ModuleClasses.PASSING,
-                        Procedures.takesBodyAlone(method) ? "BODY" : "NAMED"));
+                        Procedures.hasOnlyBody(method) ? "BODY" : "NAMED"));
     }
 }

@@ -7,7 +7,7 @@ import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.shape.Field;
 import io.doudou.generator.shape.Shapes;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 import io.doudou.generator.shape.Shapes.Removed;
 import io.doudou.protobuf.ProtoNames;
@@ -25,32 +25,32 @@ public final class ProtoWriter {
 
     private static final String INDENT = "  ";
 
-    private final PackageFiles around;
+    private final PackageFiles packageFiles;
     private final Shapes shapes;
     private final StringBuilder text = new StringBuilder();
 
-    private ProtoWriter(PackageFiles around, Shapes shapes) {
-        this.around = around;
+    private ProtoWriter(PackageFiles packageFiles, Shapes shapes) {
+        this.packageFiles = packageFiles;
         this.shapes = shapes;
     }
 
     /** The text of the file of an interface, which imports what it shares with others. */
-    public static String write(Service service, Shapes shapes, PackageFiles around) {
-        var writer = new ProtoWriter(around, around.without(shapes));
+    public static String write(Service service, Shapes shapes, PackageFiles packageFiles) {
+        var writer = new ProtoWriter(packageFiles, packageFiles.without(shapes));
         var imports = writer.imports();
-        if (around.isShared(shapes)) {
-            imports.add(around.sharedFile());
+        if (packageFiles.isShared(shapes)) {
+            imports.add(packageFiles.sharedFile());
         }
-        writer.head("the interface, which is what to edit.", imports);
+        writer.header("the interface, which is what to edit.", imports);
         writer.service(service);
         writer.types();
         return writer.text.toString();
     }
 
     /** The text of the file with the shared types. */
-    public static String writeShared(PackageFiles around) {
-        var writer = new ProtoWriter(around, around.shared());
-        writer.head("the interfaces of the package, which are what to edit.", writer.imports());
+    public static String writeShared(PackageFiles packageFiles) {
+        var writer = new ProtoWriter(packageFiles, packageFiles.shared());
+        writer.header("the interfaces of the package, which are what to edit.", writer.imports());
         writer.types();
         return writer.text.toString();
     }
@@ -60,10 +60,10 @@ public final class ProtoWriter {
         shapes.messages().forEach(this::message);
     }
 
-    private void head(String source, SortedSet<String> imports) {
+    private void header(String source, SortedSet<String> imports) {
         line("// Written by 'doudou svc proto' from " + source);
         line("syntax = \"proto3\";");
-        var packageName = around.packageName();
+        var packageName = packageFiles.packageName();
         if (!packageName.isEmpty()) {
             line("");
             line("package " + packageName + ";");
@@ -121,17 +121,17 @@ public final class ProtoWriter {
             var method = each.method();
             comment(INDENT, method.doc());
             var name = each.endpoint().substring(each.endpoint().indexOf('.') + 1);
-            var request = streamed(method.takesStream(), named(each.request()));
-            var response = streamed(method.givesStream(), named(each.response()));
+            var request = streamed(method.takesStream(), qualified(each.request()));
+            var response = streamed(method.returnsStream(), qualified(each.response()));
             line(INDENT + "rpc %s(%s) returns (%s);".formatted(name, request, response));
         }
         line("}");
-        missing(service).forEach(name -> line("// " + name + " is served over HTTP only."));
+        httpOnlyMethods(service).forEach(name -> line("// " + name + " is served over HTTP only."));
     }
 
     /** Qualifies a name that would otherwise resolve to a procedure. */
-    private String named(String name) {
-        var packageName = around.packageName();
+    private String qualified(String name) {
+        var packageName = packageFiles.packageName();
         var isHidden =
                 shapes.procedures().stream().anyMatch(each -> each.endpoint().endsWith("." + name));
         return isHidden ? (packageName.isEmpty() ? "." : "." + packageName + ".") + name : name;
@@ -141,22 +141,22 @@ public final class ProtoWriter {
         return isStream ? "stream " + message : message;
     }
 
-    private List<String> missing(Service service) {
-        var there = shapes.procedures().stream().map(Shapes.Procedure::method).toList();
+    private List<String> httpOnlyMethods(Service service) {
+        var exposed = shapes.procedures().stream().map(Shapes.Procedure::method).toList();
         return service.methods().stream()
-                .filter(method -> !there.contains(method))
+                .filter(method -> !exposed.contains(method))
                 .map(Method::name)
                 .toList();
     }
 
-    private void constants(Constants type) {
+    private void constants(EnumDescriptor type) {
         line("");
         comment("", type.doc());
         line("enum " + type.name() + " {");
         reserved(type.removed());
         for (var each : type.list()) {
             comment(INDENT, each.doc());
-            var name = around.names().constant(type.name(), each.name());
+            var name = packageFiles.names().constant(type.name(), each.name());
             line(INDENT + name + " = " + each.number() + ";");
         }
         line("}");
@@ -198,12 +198,12 @@ public final class ProtoWriter {
 
     private void field(String indent, Message message, Field field) {
         comment(indent, field.doc());
-        var isAlone = message.form() != Form.CHOICE && message.form() != Form.ONEOF;
+        var isOutsideOneof = message.form() != Form.CHOICE && message.form() != Form.ONEOF;
         // Message fields are always optional and need no keyword.
         var isOptional =
-                field.count() == Cardinality.OPTIONAL
+                field.cardinality() == Cardinality.OPTIONAL
                         && field.kind() != FieldKind.MESSAGE
-                        && isAlone;
+                        && isOutsideOneof;
         var name = name(message, field);
         var json = ProtoNames.json(name);
         line(

@@ -29,11 +29,11 @@ final class ReadCode {
     private final Service service;
     private final JavaTypes types;
     private final CodecNames names;
-    private final Limits limits;
-    private final Deque<TypeUse> missing = new ArrayDeque<>();
-    private final Set<TypeUse> asked = new HashSet<>();
+    private final LimitCode limits;
+    private final Deque<TypeUse> pending = new ArrayDeque<>();
+    private final Set<TypeUse> requested = new HashSet<>();
 
-    ReadCode(Service service, CodecNames names, Limits limits) {
+    ReadCode(Service service, CodecNames names, LimitCode limits) {
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
@@ -60,19 +60,19 @@ final class ReadCode {
     CodeBlock value(TypeUse use) {
         boolean isOptional = use.type() instanceof Type.OptionalOf;
         if (use.nullable() && !isOptional) {
-            return CodeBlock.of("$L ? null : $L", none(use.type()), present(use.type()));
+            return CodeBlock.of("$L ? null : $L", nullTest(use.type()), present(use.type()));
         }
         return service.options().tolerant()
                         && use.type() instanceof Type.Scalar scalar
                         && scalar.primitive()
                         && scalar.kind() != ScalarKind.CHAR
                 ? CodeBlock.of(
-                        "in.takeNone() ? $L : $L", Empty.zero(scalar.kind()), present(scalar))
+                        "in.takeNone() ? $L : $L", EmptyValues.zero(scalar.kind()), present(scalar))
                 : present(use.type());
     }
 
     /** The test for null. Tolerant mode also accepts "" for scalars other than text and bytes. */
-    private CodeBlock none(Type type) {
+    private CodeBlock nullTest(Type type) {
         boolean isText =
                 !type.isScalar()
                         || type.is(ScalarKind.STRING)
@@ -88,7 +88,7 @@ final class ReadCode {
         var checks = CodeBlock.builder();
         for (var constraint : use.value().constraints()) {
             var limit = constraint.limit();
-            var holds =
+            var condition =
                     switch (use.type()) {
                         case Type.OptionalOf optional ->
                                 limits.condition(
@@ -101,7 +101,7 @@ final class ReadCode {
                                         limit, type, value, CodeBlock.of("$L == null", value));
                         case Type type -> limits.condition(limit, type, value);
                     };
-            checks.addStatement("in.check($L, $S)", holds, constraint.rule());
+            checks.addStatement("in.check($L, $S)", condition, constraint.message());
         }
         return checks.build();
     }
@@ -109,8 +109,8 @@ final class ReadCode {
     /** All needed methods by name. */
     SortedMap<String, MethodSpec> methods() {
         var methods = new TreeMap<String, MethodSpec>();
-        while (!missing.isEmpty()) {
-            var use = missing.remove();
+        while (!pending.isEmpty()) {
+            var use = pending.remove();
             methods.put(names.of(use), write(use));
         }
         return methods;
@@ -122,8 +122,8 @@ final class ReadCode {
     }
 
     private String method(TypeUse use) {
-        if (asked.add(use)) {
-            missing.add(use);
+        if (requested.add(use)) {
+            pending.add(use);
         }
         return "read" + names.of(use);
     }
@@ -174,7 +174,7 @@ final class ReadCode {
         return optional.holder() == Type.OptionalOf.Holder.OPTIONAL
                 ? Optionals.ofNullable(
                         optional,
-                        CodeBlock.of("$L ? null : $L", none(optional.value().type()), present))
+                        CodeBlock.of("$L ? null : $L", nullTest(optional.value().type()), present))
                 : CodeBlock.of(
                         "in.takeNull() ? $1T.empty() : $1T.of($2L)",
                         Optionals.className(optional),
@@ -211,11 +211,11 @@ final class ReadCode {
     }
 
     /** Without a discriminator, an object is read as the record that it matches. */
-    private CodeBlock fitting(Declaration.ChoiceType choice) {
-        var names = choice.shapes().stream().map(shape -> shape.type().name());
-        var ways =
-                choice.shapes().stream()
-                        .map(shape -> function(TypeUse.of(shape.type())))
+    private CodeBlock untaggedChoice(Declaration.ChoiceType choice) {
+        var names = choice.variants().stream().map(variant -> variant.type().name());
+        var readers =
+                choice.variants().stream()
+                        .map(variant -> function(TypeUse.of(variant.type())))
                         .collect(CodeBlock.joining(", "));
         return CodeBlock.of(
                 "return in.fitting($S, $T.<$T.Read<? extends $T>>of($L));\n",
@@ -223,25 +223,25 @@ final class ReadCode {
                 List.class,
                 ModuleClasses.JSON_CODEC,
                 types.of(new Type.ChoiceRef(choice.name())),
-                ways);
+                readers);
     }
 
     private CodeBlock choice(Declaration.ChoiceType choice) {
         if (choice.discriminator().isEmpty()) {
-            return fitting(choice);
+            return untaggedChoice(choice);
         }
         var code = CodeBlock.builder();
         code.add("return switch (in.discriminator($S)) {\n$>", choice.discriminator());
-        for (var shape : choice.shapes()) {
-            var read = names.member(shape.type(), method(TypeUse.of(shape.type())));
-            code.add("case $S -> $L(in);\n", shape.tag(), read);
+        for (var variant : choice.variants()) {
+            var read = names.member(variant.type(), method(TypeUse.of(variant.type())));
+            code.add("case $S -> $L(in);\n", variant.tag(), read);
         }
-        var tags = choice.shapes().stream().map(Declaration.Shape::tag);
-        var rule =
+        var tags = choice.variants().stream().map(Declaration.Variant::tag);
+        var message =
                 "must have as its %s one of %s"
                         .formatted(choice.discriminator(), tags.collect(Collectors.joining(", ")));
         code.add("case $S -> null;\n", "");
-        code.add("default -> {\n$>in.problem($S);\nin.skip();\nyield null;\n$<}\n", rule);
+        code.add("default -> {\n$>in.problem($S);\nin.skip();\nyield null;\n$<}\n", message);
         return code.add("$<};\n").build();
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 /** The body of the method that reads one record: its fields in any order, then the constructor. */
 final class ReadRecord {
 
-    private final ReadCode reading;
+    private final ReadCode readCode;
     private final JavaTypes types;
     private final CodecNames names;
     private final Declaration.RecordType record;
@@ -22,13 +22,13 @@ final class ReadRecord {
     private final List<String> locals = new ArrayList<>();
 
     ReadRecord(
-            ReadCode reading,
+            ReadCode readCode,
             JavaTypes types,
             CodecNames names,
             Declaration.RecordType record,
             InvariantCode invariants) {
         this.checks = invariants.of(record, CodeBlock.of("made"));
-        this.reading = reading;
+        this.readCode = readCode;
         this.types = types;
         this.names = names;
         this.record = record;
@@ -46,8 +46,8 @@ final class ReadRecord {
                     "$T $L = $L",
                     types.of(component.use()),
                     locals.get(i),
-                    Fallback.of(component, names)
-                            .orElseGet(() -> Empty.initial(component, types.service())));
+                    FallbackCode.of(component, names)
+                            .orElseGet(() -> EmptyValues.initial(component, types.service())));
         }
         var fields = names.member(new Type.RecordRef(record.name()), names.fields(record.name()));
         code.addStatement("var object = in.object($L)", fields);
@@ -66,7 +66,7 @@ final class ReadRecord {
         }
         // Unreachable; the text is shorter in large services, which repeat it a thousand times.
         code.add(
-                names.pieces().isOne()
+                names.pieces().isSingleClass()
                         ? "default -> throw new $T($S + field);\n"
                         : "default -> throw new $T($S);\n",
                 IllegalStateException.class,
@@ -78,18 +78,18 @@ final class ReadRecord {
         var component = record.components().get(index);
         var local = locals.get(index);
         var value =
-                component.hints().isSpread()
-                        ? reading.rest(component.use(), local)
-                        : reading.value(component.use());
-        var checks = reading.checks(component.use(), local);
-        var refusal =
-                component.hints().omitsNull() && takesNull(component)
+                component.hints().isFlattened()
+                        ? readCode.rest(component.use(), local)
+                        : readCode.value(component.use());
+        var checks = readCode.checks(component.use(), local);
+        var nullCheck =
+                component.hints().omitsNull() && acceptsNull(component)
                         ? CodeBlock.of("in.refuseNull();\n")
                         : CodeBlock.of("");
-        if (!checks.isEmpty() || !refusal.isEmpty()) {
+        if (!checks.isEmpty() || !nullCheck.isEmpty()) {
             return CodeBlock.builder()
                     .add("case $L -> {\n$>", index)
-                    .add(refusal)
+                    .add(nullCheck)
                     .addStatement("$L = $L", local, value)
                     .add(checks)
                     .add("$<}\n")
@@ -99,13 +99,13 @@ final class ReadRecord {
     }
 
     /** Whether JSON null is accepted: as null, or as an empty list, map or byte array. */
-    private static boolean takesNull(Component component) {
+    private static boolean acceptsNull(Component component) {
         var use = component.use();
         return use.nullable()
                 || switch (use.type()) {
                     case Type.Scalar scalar -> scalar.kind() == ScalarKind.BYTES;
                     case Type.Reference _ -> false;
-                    default -> !component.hints().isSpread();
+                    default -> !component.hints().isFlattened();
                 };
     }
 
@@ -123,7 +123,9 @@ final class ReadRecord {
             return code.add(checked(constructor)).build();
         }
         var statement = CodeBlock.of("return $L", constructor);
-        return (record.checked() ? code.add(guarded(statement)) : code.addStatement(statement))
+        return (record.hasConstructor()
+                        ? code.add(guarded(statement))
+                        : code.addStatement(statement))
                 .build();
     }
 
@@ -143,13 +145,13 @@ final class ReadRecord {
     private CodeBlock checked(CodeBlock constructor) {
         var code = CodeBlock.builder();
         var type = types.of(new Type.RecordRef(record.name()));
-        if (record.checked()) {
+        if (record.hasConstructor()) {
             code.addStatement("$T made", type).add(guarded(CodeBlock.of("made = $L", constructor)));
         } else {
             code.addStatement("var made = $L", constructor);
         }
         for (var check : checks) {
-            code.addStatement("in.check($L, $S)", check.holds(), check.rule());
+            code.addStatement("in.check($L, $S)", check.condition(), check.message());
         }
         return code.addStatement("return made").build();
     }

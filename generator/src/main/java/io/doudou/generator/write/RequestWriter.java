@@ -20,20 +20,20 @@ final class RequestWriter {
     /** All parameters except the body and {@code Authorization}, with query records flattened. */
     List<Json.Members> parameters(Method method) {
         return method.parameters().stream()
-                .filter(RequestWriter::isBesideBody)
-                .filter(parameter -> !LoginSchema.isLogin(parameter))
+                .filter(RequestWriter::isOutsideBody)
+                .filter(parameter -> !SecuritySchema.isLogin(parameter))
                 .flatMap(parameter -> parameters(parameter, true))
                 .toList();
     }
 
     /** The body of a method that has one. */
     Json.Members body(Method method) {
-        var fields = method.leaves().filter(leaf -> !isBesideBody(leaf)).toList();
+        var fields = method.leaves().filter(leaf -> !isOutsideBody(leaf)).toList();
         var body =
                 switch (method.consumes()) {
                     case NONE -> throw new IllegalArgumentException("no body: " + method.name());
                     case JSON -> jsonBody(fields.getFirst(), jsonTypes(fields.getFirst()));
-                    case ITEMS -> jsonBody(fields.getFirst(), List.of(OpenApiWriter.LINES));
+                    case ITEMS -> jsonBody(fields.getFirst(), List.of(OpenApiWriter.NDJSON));
                     case FORM -> form("application/x-www-form-urlencoded", fields);
                     case MULTIPART -> form("multipart/form-data", fields);
                     case RAW -> raw(fields.getFirst());
@@ -46,7 +46,7 @@ final class RequestWriter {
         return types.isEmpty() ? List.of("application/json") : types;
     }
 
-    private static boolean isBesideBody(Parameter parameter) {
+    private static boolean isOutsideBody(Parameter parameter) {
         return switch (parameter.place()) {
             case PATH, QUERY, HEADER, COOKIE -> true;
             case FORM, FILE, BODY, CONTENT -> false;
@@ -54,13 +54,13 @@ final class RequestWriter {
     }
 
     /** A component is required only if all enclosing records are. */
-    private Stream<Json.Members> parameters(Parameter parameter, boolean isWholeRequired) {
-        boolean isRequired = isWholeRequired && parameter.required();
+    private Stream<Json.Members> parameters(Parameter parameter, boolean isParentRequired) {
+        boolean isRequired = isParentRequired && parameter.required();
         if (parameter.components().isEmpty()) {
             return Stream.of(parameter(parameter, isRequired, value(parameter, "")));
         }
         if (isAllOrNothing(parameter)) {
-            return Stream.of(spread(parameter));
+            return Stream.of(explodedObject(parameter));
         }
         return parameter.components().stream().flatMap(part -> parameters(part, isRequired));
     }
@@ -76,7 +76,7 @@ final class RequestWriter {
      * An optional record with required components: one object whose properties are the query
      * parameters.
      */
-    private Json.Members spread(Parameter record) {
+    private Json.Members explodedObject(Parameter record) {
         var schema = object(leaves(record, true).toList());
         return parameter(record, false, schema).put("style", "form").put("explode", true);
     }
@@ -95,7 +95,7 @@ final class RequestWriter {
     /** The serialization style of a non-scalar value; empty for OpenAPI's default. */
     private static Json.Members style(Parameter parameter) {
         var style = Json.object();
-        if (parameter.hints().isSpread()) {
+        if (parameter.hints().isFlattened()) {
             return style.put("style", "deepObject").put("explode", true);
         }
         return switch (parameter.hints().separator()) {
@@ -158,19 +158,19 @@ final class RequestWriter {
         return Json.object()
                 .put("type", "object")
                 .put("properties", properties)
-                .putAny("required", Json.texts(required));
+                .putIfNotEmpty("required", Json.texts(required));
     }
 
     /** The flattened components of a parameter, assuming that the parameter is present. */
-    private static Stream<Leaf> leaves(Parameter parameter, boolean isWholeRequired) {
+    private static Stream<Leaf> leaves(Parameter parameter, boolean isParentRequired) {
         return parameter.components().isEmpty()
-                ? Stream.of(new Leaf(parameter, isWholeRequired && parameter.required()))
+                ? Stream.of(new Leaf(parameter, isParentRequired && parameter.required()))
                 : parameter.components().stream()
-                        .flatMap(part -> leaves(part, isWholeRequired && isGivenWith(part)));
+                        .flatMap(part -> leaves(part, isParentRequired && isAlwaysPresent(part)));
     }
 
     /** Whether a component is always present when its record is. */
-    private static boolean isGivenWith(Parameter part) {
+    private static boolean isAlwaysPresent(Parameter part) {
         return part.components().isEmpty() || !part.use().nullable();
     }
 

@@ -5,10 +5,10 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeSpec;
 
-import io.doudou.generator.model.Callers;
-import io.doudou.generator.model.Content;
+import io.doudou.generator.model.AccessRule;
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Method;
-import io.doudou.generator.model.Notes;
+import io.doudou.generator.model.MethodSettings;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
@@ -42,10 +42,10 @@ final class RoutesWriter {
     }
 
     TypeSpec write() {
-        return service.methods().size() <= METHODS_MAX ? whole() : inPieces();
+        return service.methods().size() <= METHODS_MAX ? singleClass() : inPieces();
     }
 
-    private TypeSpec whole() {
+    private TypeSpec singleClass() {
         var handlers = service.methods().stream().map(this::handler).toList();
         return outline()
                 .addField(contract, "service", Modifier.PRIVATE, Modifier.FINAL)
@@ -66,7 +66,7 @@ final class RoutesWriter {
             of.addStatement("all = new $T(service).addTo(all)", piece);
             pieces.add(piece(piece, methods.subList(i, Math.min(i + METHODS_MAX, methods.size()))));
         }
-        of.addStatement(Keys.areIn(service) ? "return all.translated()" : "return all");
+        of.addStatement(MessageKeys.areUsedIn(service) ? "return all.translated()" : "return all");
         return outline()
                 .addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build())
                 .addMethod(of.build())
@@ -112,7 +112,7 @@ final class RoutesWriter {
     private MethodSpec routes() {
         var routes = CodeBlock.builder().add("return $L", begin());
         service.methods().forEach(method -> routes.add(".route($L)", route(method, "routes")));
-        if (Keys.areIn(service)) {
+        if (MessageKeys.areUsedIn(service)) {
             routes.add(".translated()");
         }
         return factory()
@@ -136,8 +136,8 @@ final class RoutesWriter {
                         .add("$T.of($S, $T.class)", ModuleClasses.ROUTES, service.name(), contract)
                         .add(".documented($T.class::getResourceAsStream)", contract)
                         .add(".shaped($T::shapes)", types.generated("Shapes"));
-        ErrorCode.form(service, names).ifPresent(form -> all.add(".errors($L)", form));
-        service.profile()
+        ErrorFormCode.form(service, names).ifPresent(form -> all.add(".errors($L)", form));
+        service.settings()
                 .version()
                 .ifPresent(each -> all.add(".version($S, $S)", each.header(), each.value()));
         return all.build();
@@ -159,26 +159,26 @@ final class RoutesWriter {
                                 method.path(),
                                 handlers,
                                 method.name());
-        if (method.consumes() == Content.RAW) {
+        if (method.consumes() == BodyKind.RAW) {
             boolean isStream =
                     method.parameters().stream()
                             .anyMatch(each -> each.use().type() instanceof Type.Raw);
             route.add(".consuming($T.$L)", ModuleClasses.MEDIA_TYPE, isStream ? "ANY" : "WHOLE");
         } else if (!method.otherMediaTypes().isEmpty()) {
             route.add(".consuming($T.WHOLE)", ModuleClasses.MEDIA_TYPE);
-        } else if (method.consumes() != Content.NONE) {
+        } else if (method.consumes() != BodyKind.NONE) {
             route.add(".consuming($T.$L)", ModuleClasses.MEDIA_TYPE, method.consumes());
         }
         ProcedureCode.name(service, method).ifPresent(each -> route.add(".procedure($L)", each));
-        var notes = method.notes();
-        if (!notes.since().isEmpty() || !notes.sunset().isEmpty()) {
-            route.add(".deprecated($S, $S)", notes.since(), notes.sunset());
+        var settings = method.settings();
+        if (!settings.since().isEmpty() || !settings.sunset().isEmpty()) {
+            route.add(".deprecated($S, $S)", settings.since(), settings.sunset());
         }
-        if (notes.invalidStatus() != Notes.INVALID) {
-            route.add(".refusing($L)", notes.invalidStatus());
+        if (settings.invalidStatus() != MethodSettings.DEFAULT_INVALID_STATUS) {
+            route.add(".refusing($L)", settings.invalidStatus());
         }
-        route.add(callers(method.callers()));
-        if (method.givesContent() || method.givesNamedJson() || method.givesXml()) {
+        route.add(accessRule(method.accessRule()));
+        if (method.returnsRaw() || method.returnsCustomJson() || method.returnsXml()) {
             return route.add(".producing($T.ANY)", ModuleClasses.MEDIA_TYPE).build();
         }
         return switch (method.result().type()) {
@@ -191,13 +191,13 @@ final class RoutesWriter {
         };
     }
 
-    private static CodeBlock callers(Callers callers) {
-        return switch (callers.kind()) {
+    private static CodeBlock accessRule(AccessRule rule) {
+        return switch (rule.kind()) {
             case UNSAID -> CodeBlock.of("");
             case ANYONE, LOGGED_IN, NOBODY ->
-                    CodeBlock.of(".allowing($T.$L)", ModuleClasses.ACCESS, callers.kind());
+                    CodeBlock.of(".allowing($T.$L)", ModuleClasses.ACCESS, rule.kind());
             case IN_ROLE -> {
-                var roles = JavaTypes.literals(callers.roles().stream());
+                var roles = JavaTypes.literals(rule.roles().stream());
                 yield CodeBlock.of(".allowing($T.roles($L))", ModuleClasses.ACCESS, roles);
             }
         };
@@ -213,7 +213,7 @@ final class RoutesWriter {
             code.addAnnotation(JavaWriter.ALLOW_DEPRECATED);
         }
         method.thrown().forEach(type -> code.addException(JavaTypes.className(type)));
-        var input = new InputCode(service, names, new Limits(constants));
+        var input = new InputCode(service, names, new LimitCode(constants));
         code.addCode(input.statements(method));
         var call = CodeBlock.of("service.$L($L)", method.name(), input.arguments(method));
         return code.addCode(response(method, call)).build();
@@ -222,31 +222,31 @@ final class RoutesWriter {
     private CodeBlock response(Method method, CodeBlock call) {
         var success = method.success();
         var response = ModuleClasses.RESPONSE;
-        if (method.givesContent()) {
+        if (method.returnsRaw()) {
             var result =
                     CodeBlock.of(
                             success.form() == Success.Form.PLAIN
                                     ? "$T.content($S, $L)"
                                     : "$T.content(request, $S, $L)",
                             response,
-                            method.notes().mediaType(),
+                            method.settings().mediaType(),
                             call);
             return success.status() == 0
                     ? statement("return $L", result)
                     : statement("return $L.withStatus($L)", result, success.status());
         }
-        boolean isNothing = method.result().type() instanceof Type.Nothing;
+        boolean isVoid = method.result().type() instanceof Type.Nothing;
         if (success.form() != Success.Form.PLAIN) {
             var form = success.form().name().toLowerCase(Locale.ROOT);
-            return isNothing
+            return isVoid
                     ? statement("return $T.$L(request, $L)", response, form, call)
                     : response(form, method, call);
         }
-        if (isNothing) {
+        if (isVoid) {
             var empty = success.status() == 0 ? "noContent()" : "of(" + success.status() + ")";
             return CodeBlock.builder()
                     .addStatement(call)
-                    .addStatement("return $T.$L$L", response, empty, typed(method))
+                    .addStatement("return $T.$L$L", response, empty, contentTypeCall(method))
                     .build();
         }
         if (success.isEmptyWhenAbsent()) {
@@ -256,16 +256,16 @@ final class RoutesWriter {
             return statement(
                     "return $T.$L$L$L, $L).withStatus($L)$L",
                     response,
-                    method.givesXml() ? "jsonOrXml" : "json",
+                    method.returnsXml() ? "jsonOrXml" : "json",
                     request(method),
                     names.codec(method),
                     call,
                     success.status(),
-                    typed(method));
+                    contentTypeCall(method));
         }
         return method.result().type() instanceof Type.Download
                 ? statement("return $T.download($L)", response, call)
-                : response(method.givesStream() ? "items" : "json", method, call);
+                : response(method.returnsStream() ? "items" : "json", method, call);
     }
 
     private CodeBlock response(String form, Method method, CodeBlock call) {
@@ -273,11 +273,11 @@ final class RoutesWriter {
                 "return $T.$L$L$L$L, $L)$L",
                 ModuleClasses.RESPONSE,
                 names.witness(types.boxed(method.result())),
-                method.givesXml() ? "jsonOrXml" : form,
+                method.returnsXml() ? "jsonOrXml" : form,
                 request(method),
                 names.codec(method),
                 call,
-                typed(method));
+                contentTypeCall(method));
     }
 
     private static CodeBlock statement(String format, Object... arguments) {
@@ -288,9 +288,9 @@ final class RoutesWriter {
      * The leading arguments of a response, for formats that clients may request instead of JSON.
      */
     private CodeBlock request(Method method) {
-        return method.givesXml()
+        return method.returnsXml()
                 ? CodeBlock.of(
-                        "(request, $S, $S, ", method.notes().xmlType(), xmlName(method.result()))
+                        "(request, $S, $S, ", method.settings().xmlType(), xmlName(method.result()))
                 : CodeBlock.of("(request, ");
     }
 
@@ -306,9 +306,9 @@ final class RoutesWriter {
     }
 
     /** Sets the media type of custom JSON, or of an empty response. */
-    private static CodeBlock typed(Method method) {
-        return method.givesNamedJson() || method.givesTypedNothing()
-                ? CodeBlock.of(".with($S, $S)", "Content-Type", method.notes().mediaType())
+    private static CodeBlock contentTypeCall(Method method) {
+        return method.returnsCustomJson() || method.returnsEmptyWithType()
+                ? CodeBlock.of(".with($S, $S)", "Content-Type", method.settings().mediaType())
                 : CodeBlock.of("");
     }
 }

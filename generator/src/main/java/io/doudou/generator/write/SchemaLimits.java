@@ -28,11 +28,11 @@ final class SchemaLimits {
     private final Measure measure;
     private final List<String> patterns = new ArrayList<>();
     private final List<String> sentences = new ArrayList<>();
-    private Optional<Limit.AtLeast> least = Optional.empty();
-    private Optional<Limit.AtMost> most = Optional.empty();
+    private Optional<Limit.AtLeast> minimum = Optional.empty();
+    private Optional<Limit.AtMost> maximum = Optional.empty();
     private Optional<BigDecimal> multiple = Optional.empty();
     private boolean isDistinct;
-    private Optional<Boolean> only = Optional.empty();
+    private Optional<Boolean> fixedValue = Optional.empty();
     private int lengthMin = 0;
     private int lengthMax = Integer.MAX_VALUE;
     private boolean email;
@@ -51,7 +51,7 @@ final class SchemaLimits {
     SchemaLimits withAll(List<Constraint> constraints) {
         for (var constraint : constraints) {
             if (!add(constraint.limit())) {
-                sentences.add(sentence(constraint.words()));
+                sentences.add(sentence(constraint.fallbackMessage()));
             }
         }
         return this;
@@ -66,13 +66,14 @@ final class SchemaLimits {
         if (email) {
             schema.put("format", "email");
         }
-        least.ifPresent(limit -> dialect.minimum(schema, limit.bound(), limit.inclusive()));
-        most.ifPresent(limit -> dialect.maximum(schema, limit.bound(), limit.inclusive()));
+        minimum.ifPresent(limit -> dialect.minimum(schema, limit.bound(), limit.inclusive()));
+        maximum.ifPresent(limit -> dialect.maximum(schema, limit.bound(), limit.inclusive()));
         multiple.ifPresent(number -> schema.put("multipleOf", number));
         if (isDistinct) {
             schema.put("uniqueItems", true);
         }
-        only.ifPresent(value -> schema.put("enum", List.of(new Json.Literal(value.toString()))));
+        fixedValue.ifPresent(
+                value -> schema.put("enum", List.of(new Json.Literal(value.toString()))));
         putLength(schema);
         putPatterns(schema);
     }
@@ -91,7 +92,7 @@ final class SchemaLimits {
             case Limit.Matches matches -> isText() && match(matches);
             case Limit.Email _ -> isText() && (email = true);
             case Limit.Exactly exactly -> {
-                only = Optional.of(exactly.value());
+                fixedValue = Optional.of(exactly.value());
                 yield true;
             }
             case Limit.MultipleOf of -> isNumber() && tighten(of);
@@ -99,7 +100,7 @@ final class SchemaLimits {
                 isDistinct = true;
                 yield true;
             }
-            case Limit.Moment _, Limit.Own _, Limit.Given _ -> false;
+            case Limit.PastOrFuture _, Limit.CustomLimit _, Limit.NotNullLimit _ -> false;
         };
     }
 
@@ -113,23 +114,24 @@ final class SchemaLimits {
 
     private boolean tighten(Limit.AtLeast limit) {
         var tighter =
-                least.isEmpty()
-                        || limit.bound().compareTo(least.get().bound()) > 0
-                        || (limit.bound().compareTo(least.get().bound()) == 0
+                minimum.isEmpty()
+                        || limit.bound().compareTo(minimum.get().bound()) > 0
+                        || (limit.bound().compareTo(minimum.get().bound()) == 0
                                 && !limit.inclusive());
         if (tighter) {
-            least = Optional.of(limit);
+            minimum = Optional.of(limit);
         }
         return true;
     }
 
     private boolean tighten(Limit.AtMost limit) {
         var tighter =
-                most.isEmpty()
-                        || limit.bound().compareTo(most.get().bound()) < 0
-                        || (limit.bound().compareTo(most.get().bound()) == 0 && !limit.inclusive());
+                maximum.isEmpty()
+                        || limit.bound().compareTo(maximum.get().bound()) < 0
+                        || (limit.bound().compareTo(maximum.get().bound()) == 0
+                                && !limit.inclusive());
         if (tighter) {
-            most = Optional.of(limit);
+            maximum = Optional.of(limit);
         }
         return true;
     }
@@ -170,7 +172,7 @@ final class SchemaLimits {
     }
 
     private void putLength(Json.Members schema) {
-        var noun =
+        var suffix =
                 switch (measure) {
                     case TEXT -> "Length";
                     case ELEMENTS -> "Items";
@@ -178,10 +180,10 @@ final class SchemaLimits {
                     case NUMBER, WHOLE_NUMBER, NOTHING -> "";
                 };
         if (lengthMin > 0) {
-            schema.put("min" + noun, lengthMin);
+            schema.put("min" + suffix, lengthMin);
         }
         if (lengthMax < Integer.MAX_VALUE) {
-            schema.put("max" + noun, lengthMax);
+            schema.put("max" + suffix, lengthMax);
         }
     }
 
@@ -190,13 +192,13 @@ final class SchemaLimits {
             schema.put("pattern", patterns.getFirst());
         } else {
             // A schema has only one pattern, so several are combined with allOf.
-            schema.putAny(
+            schema.putIfNotEmpty(
                     "allOf",
                     patterns.stream().map(one -> Json.object().put("pattern", one)).toList());
         }
     }
 
-    static String sentence(String rule) {
-        return Character.toUpperCase(rule.charAt(0)) + rule.substring(1) + ".";
+    static String sentence(String message) {
+        return Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".";
     }
 }

@@ -66,10 +66,10 @@ final class SchemaWriter {
 
     /** Adds the default and the example to a schema. */
     Json.Members hinted(Json.Members schema, TypeUse use, Hints hints) {
-        var beside = Json.object();
-        hints.fallback().ifPresent(text -> beside.put("default", literal(text, use)));
-        hints.example().ifPresent(text -> dialect.example(beside, literal(text, use)));
-        return beside(schema, beside);
+        var siblings = Json.object();
+        hints.defaultValue().ifPresent(text -> siblings.put("default", literal(text, use)));
+        hints.example().ifPresent(text -> dialect.example(siblings, literal(text, use)));
+        return withSiblings(schema, siblings);
     }
 
     private static Json literal(String text, TypeUse use) {
@@ -94,7 +94,7 @@ final class SchemaWriter {
         var schema = ScalarSchema.begin(kind, use.nullable(), dialect);
         var limits = new SchemaLimits(ScalarSchema.measure(kind));
         ScalarSchema.limits(kind).forEach(limits::with);
-        return limited(schema, limits, use, doc);
+        return constrained(schema, limits, use, doc);
     }
 
     /**
@@ -104,7 +104,7 @@ final class SchemaWriter {
     private Json.Members ofQuoted(ScalarKind kind, TypeUse use, String doc) {
         var schema = dialect.type("string", use.nullable()).putText("format", kind.format());
         var limits = new SchemaLimits(Measure.TEXT).with(ScalarSchema.digits(kind));
-        return limited(schema, limits, use, doc);
+        return constrained(schema, limits, use, doc);
     }
 
     private Json.Members ofReference(Type.Reference type, boolean nullable, String doc) {
@@ -115,17 +115,17 @@ final class SchemaWriter {
 
     private Json.Members ofElements(TypeUse element, TypeUse use, String doc) {
         var limits = new SchemaLimits(Measure.ELEMENTS);
-        return limited(dialect.type("array", use.nullable()), limits, use, doc)
+        return constrained(dialect.type("array", use.nullable()), limits, use, doc)
                 .put("items", ofValue(element, ""));
     }
 
     private Json.Members ofEntries(TypeUse value, TypeUse use, String doc) {
         var limits = new SchemaLimits(Measure.ENTRIES);
-        return limited(dialect.type("object", use.nullable()), limits, use, doc)
+        return constrained(dialect.type("object", use.nullable()), limits, use, doc)
                 .put("additionalProperties", ofValue(value, ""));
     }
 
-    private Json.Members limited(
+    private Json.Members constrained(
             Json.Members schema, SchemaLimits limits, TypeUse use, String doc) {
         limits.withAll(use.constraints()).putInto(schema, dialect);
         return schema.putText("description", joined(doc, limits.sentences()));
@@ -142,9 +142,9 @@ final class SchemaWriter {
         if (type.closed()) {
             others.put("additionalProperties", false);
         }
-        new SchemaLimits(Measure.ENTRIES).with(type.members()).putInto(others, dialect);
+        new SchemaLimits(Measure.ENTRIES).with(type.memberCount()).putInto(others, dialect);
         for (var component : type.components()) {
-            if (component.hints().isSpread()
+            if (component.hints().isFlattened()
                     && component.use().type() instanceof Type.MapOf members) {
                 others.put("additionalProperties", ofValue(members.value(), component.doc()));
                 continue;
@@ -156,20 +156,20 @@ final class SchemaWriter {
                     component.wireName(),
                     xml.isPresent() ? inXml(schema, component.use(), xml.get()) : schema);
         }
-        var wholes =
+        var invariantDocs =
                 type.invariants().stream()
                         .flatMap(invariant -> invariant.use().constraints().stream())
-                        .map(constraint -> SchemaLimits.sentence(constraint.words()))
+                        .map(constraint -> SchemaLimits.sentence(constraint.fallbackMessage()))
                         .distinct()
                         .collect(Collectors.joining("\n"));
         return Json.object()
                 .put("title", type.name())
                 .put("type", "object")
-                .putText("description", joined(type.doc(), wholes))
+                .putText("description", joined(type.doc(), invariantDocs))
                 .put("properties", properties)
                 .putAll(others)
                 .putAll(xmlName(type))
-                .putAny("required", Json.texts(requiredNames(type, required)));
+                .putIfNotEmpty("required", Json.texts(requiredNames(type, required)));
     }
 
     private static Json.Members xmlName(RecordType type) {
@@ -183,7 +183,9 @@ final class SchemaWriter {
         var element = use.value().element();
         if (element.isPresent()) {
             var each = Json.object().put("name", isWrapped ? names.elements() : names.name());
-            schema.put("items", beside(ofValue(element.get(), ""), Json.object().put("xml", each)));
+            schema.put(
+                    "items",
+                    withSiblings(ofValue(element.get(), ""), Json.object().put("xml", each)));
         }
         var xml = Json.object().put("name", names.name());
         if (isWrapped) {
@@ -191,10 +193,10 @@ final class SchemaWriter {
         } else if (names.isAttribute()) {
             xml.put("attribute", true);
         }
-        return beside(schema, Json.object().put("xml", xml));
+        return withSiblings(schema, Json.object().put("xml", xml));
     }
 
-    private Json.Members beside(Json.Members schema, Json.Members others) {
+    private Json.Members withSiblings(Json.Members schema, Json.Members others) {
         return schema.has("$ref") ? dialect.reference(schema, others) : schema.putAll(others);
     }
 
@@ -230,28 +232,29 @@ final class SchemaWriter {
         var schema = Json.object().put("title", type.name()).putText("description", type.doc());
         components.put(type.name(), schema);
         if (type.discriminator().isEmpty()) {
-            var records = type.shapes().stream().map(shape -> reference(shape.type().name()));
+            var records = type.variants().stream().map(variant -> reference(variant.type().name()));
             schema.put("anyOf", records.toList());
             return;
         }
         var references = new ArrayList<Json>();
         var mapping = Json.object();
-        for (var shape : type.shapes()) {
-            var name = type.name() + "." + shape.type().name();
+        for (var variant : type.variants()) {
+            var name = type.name() + "." + variant.type().name();
             references.add(reference(name));
-            mapping.put(shape.tag(), SCHEMAS + name);
-            components.put(name, ofVariant(type, shape, service));
+            mapping.put(variant.tag(), SCHEMAS + name);
+            components.put(name, ofVariant(type, variant, service));
         }
         var discriminator =
                 Json.object().put("propertyName", type.discriminator()).put("mapping", mapping);
         schema.put("oneOf", references).put("discriminator", discriminator);
     }
 
-    private Json.Members ofVariant(ChoiceType type, Declaration.Shape shape, Service service) {
-        var tag = Json.object().put("type", "string").put("enum", Json.texts(List.of(shape.tag())));
+    private Json.Members ofVariant(ChoiceType type, Declaration.Variant variant, Service service) {
+        var tag =
+                Json.object().put("type", "string").put("enum", Json.texts(List.of(variant.tag())));
         var properties = Json.object().put(type.discriminator(), tag);
         var required = List.of(type.discriminator());
-        if (service.declaration(shape.type()) instanceof RecordType record && record.closed()) {
+        if (service.declaration(variant.type()) instanceof RecordType record && record.closed()) {
             // Its own schema allows no discriminator.
             return ofRecord(record, properties, required);
         }
@@ -261,8 +264,8 @@ final class SchemaWriter {
                         .put("properties", properties)
                         .put("required", Json.texts(required));
         return Json.object()
-                .put("title", shape.type().name())
-                .put("allOf", List.of(tagged, reference(shape.type().name())));
+                .put("title", variant.type().name())
+                .put("allOf", List.of(tagged, reference(variant.type().name())));
     }
 
     private static Json.Members reference(String name) {

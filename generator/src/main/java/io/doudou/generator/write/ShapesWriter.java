@@ -10,7 +10,7 @@ import io.doudou.codec.MessageShape.Form;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.shape.Field;
 import io.doudou.generator.shape.Shapes;
-import io.doudou.generator.shape.Shapes.Constants;
+import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class ShapesWriter {
 
     TypeSpec write() {
         var statements = statements();
-        var all = outline();
+        var all = classSkeleton();
         if (statements.size() <= STATEMENTS_MAX) {
             return all.addMethod(describe(statements)).build();
         }
@@ -67,7 +67,7 @@ final class ShapesWriter {
                 .build();
     }
 
-    private TypeSpec.Builder outline() {
+    private TypeSpec.Builder classSkeleton() {
         return TypeSpec.classBuilder(types.generated("Shapes"))
                 .addModifiers(Modifier.FINAL)
                 .addJavadoc(
@@ -120,11 +120,11 @@ final class ShapesWriter {
 
     /** The protobuf package. A service from a {@code .proto} file has it as its name. */
     private String packageName() {
-        return shapes.isFromFile() ? service.name() : service.javaName().packageName();
+        return shapes.isFromProto() ? service.name() : service.javaName().packageName();
     }
 
     /** The constants indexed by number, with an empty name for each unused number. */
-    private static CodeBlock constants(Constants type) {
+    private static CodeBlock constants(EnumDescriptor type) {
         var names = new ArrayList<CodeBlock>();
         for (var constant : type.list()) {
             while (names.size() < constant.number()) {
@@ -154,7 +154,7 @@ final class ShapesWriter {
 
     private static String encoded(Field field) {
         var type = field.type().isEmpty() ? field.kind().toString() : "*" + field.type();
-        return field.count() + " " + type + " " + field.name();
+        return field.cardinality() + " " + type + " " + field.name();
     }
 
     private static CodeBlock message(Message message) {
@@ -182,6 +182,10 @@ final class ShapesWriter {
                         : CodeBlock.of("$S", field.type());
         var name = field.name();
         return CodeBlock.of(
-                ".field($S, $T.$L, $L)", name, ModuleClasses.CARDINALITY, field.count(), type);
+                ".field($S, $T.$L, $L)",
+                name,
+                ModuleClasses.CARDINALITY,
+                field.cardinality(),
+                type);
     }
 }

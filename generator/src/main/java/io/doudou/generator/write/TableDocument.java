@@ -33,13 +33,13 @@ public final class TableDocument {
                 .put("name", table.name())
                 .putText("comment", table.doc())
                 .put("columns", table.columns().stream().map(this::column).toList())
-                .putAny(
+                .putIfNotEmpty(
                         "indexes",
                         table.rules().indexes().stream().map(TableDocument::index).toList())
-                .putAny(
+                .putIfNotEmpty(
                         "foreignKeys",
                         table.rules().foreignKeys().stream().map(TableDocument::reference).toList())
-                .putAny(
+                .putIfNotEmpty(
                         "checks",
                         table.rules().checks().stream().map(TableDocument::check).toList());
     }
@@ -49,7 +49,8 @@ public final class TableDocument {
                 Json.object()
                         .put("name", column.name())
                         .put("kind", kind(column.use().value().type()))
-                        .putAny("constants", Json.texts(constants(column.use().value().type())));
+                        .putIfNotEmpty(
+                                "constants", Json.texts(constants(column.use().value().type())));
         if (column.is(Trait.KEY)) {
             member.put("key", true);
         }

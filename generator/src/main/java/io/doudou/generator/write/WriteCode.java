@@ -31,9 +31,9 @@ final class WriteCode {
     private final Service service;
     private final JavaTypes types;
     private final CodecNames names;
-    private final Set<String> shapes = new HashSet<>();
+    private final Set<String> variantNames = new HashSet<>();
     private final Map<String, MethodSpec> fieldMethods = new HashMap<>();
-    private final Deque<TypeUse> missing = new ArrayDeque<>();
+    private final Deque<TypeUse> pending = new ArrayDeque<>();
     private final Set<TypeUse> requested = new HashSet<>();
 
     WriteCode(Service service, CodecNames names) {
@@ -41,7 +41,7 @@ final class WriteCode {
         this.types = new JavaTypes(service);
         this.names = names;
         for (var choice : service.declarations(Declaration.ChoiceType.class)) {
-            choice.shapes().forEach(shape -> shapes.add(shape.type().name()));
+            choice.variants().forEach(variant -> variantNames.add(variant.type().name()));
         }
     }
 
@@ -50,14 +50,14 @@ final class WriteCode {
         return isDirect(use)
                 ? CodeBlock.of("$T::value", ModuleClasses.JSON_WRITER)
                 : CodeBlock.of(
-                        "$T::$L", names.pieces().owner(names.of(unlimited(use))), method(use));
+                        "$T::$L", names.pieces().owner(names.of(unconstrained(use))), method(use));
     }
 
     /** All needed methods by name. */
     SortedMap<String, MethodSpec> methods() {
         var methods = new TreeMap<String, MethodSpec>();
-        while (!missing.isEmpty()) {
-            var use = missing.remove();
+        while (!pending.isEmpty()) {
+            var use = pending.remove();
             methods.put(names.of(use), write(use));
         }
         methods.putAll(fieldMethods);
@@ -74,19 +74,19 @@ final class WriteCode {
     }
 
     private String method(TypeUse use) {
-        var unlimited = unlimited(use);
-        if (requested.add(unlimited)) {
-            missing.add(unlimited);
+        var unconstrained = unconstrained(use);
+        if (requested.add(unconstrained)) {
+            pending.add(unconstrained);
         }
-        return "write" + names.of(unlimited);
+        return "write" + names.of(unconstrained);
     }
 
-    private static TypeUse unlimited(TypeUse use) {
+    private static TypeUse unconstrained(TypeUse use) {
         return new TypeUse(use.type(), use.nullable(), List.of());
     }
 
     private CodeBlock call(TypeUse use) {
-        return names.member(names.of(unlimited(use)), method(use));
+        return names.member(names.of(unconstrained(use)), method(use));
     }
 
     /** A statement that writes {@code value}. */
@@ -137,8 +137,8 @@ final class WriteCode {
     private MethodSpec write(TypeUse use) {
         var value = CodeBlock.of("value");
         if (use.type() instanceof Type.OptionalOf optional) {
-            var held = Optionals.get(optional, value);
-            return orNull(use, "value.isEmpty()", present(optional.value().type(), held));
+            var inner = Optionals.get(optional, value);
+            return orNull(use, "value.isEmpty()", present(optional.value().type(), inner));
         }
         if (use.nullable()) {
             return orNull(use, "value == null", present(use.type(), value));
@@ -174,7 +174,7 @@ final class WriteCode {
      */
     private MethodSpec record(TypeUse use, Declaration.RecordType record) {
         var fields =
-                shapes.contains(record.name())
+                variantNames.contains(record.name())
                         ? CodeBlock.of("$L(out, value);\n", fieldsMethod(record))
                         : fields(record);
         return method(names.of(use), use)
@@ -201,16 +201,16 @@ final class WriteCode {
             var component = record.components().get(i);
             var value = CodeBlock.of("value.$L()", component.name());
             var name = CodeBlock.of("out.name($L, $L)", names, i);
-            if (component.hints().isSpread()) {
+            if (component.hints().isFlattened()) {
                 var values = ((Type.MapOf) component.use().type()).value();
                 code.addStatement("out.rest($L, $L, $L, $L)", names, i, value, function(values));
             } else if (component.use().type() instanceof Type.ChangeOf change) {
-                code.beginControlFlow("if ($L)", Empty.isWritten(component, value))
+                code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value))
                         .addStatement("$L", name)
                         .addStatement("$L", value(change.value(), CodeBlock.of("$L.get()", value)))
                         .endControlFlow();
             } else if (isOmitted(component)) {
-                code.beginControlFlow("if ($L)", Empty.isWritten(component, value))
+                code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value))
                         .addStatement("$L", name)
                         .addStatement("$L", nonEmpty(component, value))
                         .endControlFlow();
@@ -226,7 +226,7 @@ final class WriteCode {
         boolean isWanted =
                 service.options().omitEmpty()
                         || (component.hints().omitsNull() && component.use().nullable());
-        return isWanted && !component.required() && component.hints().fallback().isEmpty();
+        return isWanted && !component.required() && component.hints().defaultValue().isEmpty();
     }
 
     private CodeBlock fieldNames(Declaration.RecordType record) {
@@ -246,11 +246,11 @@ final class WriteCode {
             code.addStatement("out.name($S)", choice.discriminator());
         }
         code.beginControlFlow("switch (value)");
-        for (var shape : choice.shapes()) {
-            var record = service.record(shape.type());
-            code.addCode("case $T shape -> {\n$>", types.of(shape.type()));
+        for (var variant : choice.variants()) {
+            var record = service.record(variant.type());
+            code.addCode("case $T shape -> {\n$>", types.of(variant.type()));
             if (isTagged) {
-                code.addStatement("out.value($S)", shape.tag());
+                code.addStatement("out.value($S)", variant.tag());
             }
             code.addStatement("$L(out, shape)", fieldsMethod(record)).addCode("$<}\n");
         }

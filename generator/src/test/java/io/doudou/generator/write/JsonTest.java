@@ -52,7 +52,7 @@ class JsonTest {
 
     @Test
     void emptyTextsAndListsCanBeLeftOut() {
-        var json = Json.object().putText("description", "").putAny("required", List.of());
+        var json = Json.object().putText("description", "").putIfNotEmpty("required", List.of());
 
         assertThat(json.isEmpty()).isTrue();
     }

@@ -78,13 +78,13 @@ class OpenApiWriterTest {
     }
 
     @Test
-    void theSchemaOfProblemsGivesWayToATypeOfThatName() {
+    void theProblemSchemaIsRenamedIfATypeHasItsName() {
         var constants = List.of(new Declaration.Constant("BAD", Wire.NONE, ""));
         var problem =
                 new Declaration.EnumType(
                         "Problem", new JavaName("library", List.of("Problem")), "", constants, "");
 
-        assertThat(ProblemSchema.beside(List.of()).name()).isEqualTo("Problem");
-        assertThat(ProblemSchema.beside(List.of(problem)).name()).isEqualTo("Problem.Document");
+        assertThat(ProblemSchema.avoiding(List.of()).name()).isEqualTo("Problem");
+        assertThat(ProblemSchema.avoiding(List.of(problem)).name()).isEqualTo("Problem.Document");
     }
 }

@@ -7,7 +7,7 @@ import io.doudou.generator.model.Declaration.ChoiceType;
 import io.doudou.generator.model.Declaration.Constant;
 import io.doudou.generator.model.Declaration.EnumType;
 import io.doudou.generator.model.Declaration.RecordType;
-import io.doudou.generator.model.Declaration.Shape;
+import io.doudou.generator.model.Declaration.Variant;
 import io.doudou.generator.model.FaultDoc;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Limit;
@@ -288,8 +288,8 @@ final class SampleService {
                 "One of several.",
                 "type",
                 List.of(
-                        new Shape("Circle", new Type.RecordRef("Circle")),
-                        new Shape("book", new Type.RecordRef("Book"))),
+                        new Variant("Circle", new Type.RecordRef("Circle")),
+                        new Variant("book", new Type.RecordRef("Book"))),
                 Origin.NONE);
     }
 
@@ -334,7 +334,7 @@ final class SampleService {
     }
 
     private static TypeUse past() {
-        return with(scalar(ScalarKind.LOCAL_DATE), new Limit.Moment(true, false));
+        return with(scalar(ScalarKind.LOCAL_DATE), new Limit.PastOrFuture(true, false));
     }
 
     private static TypeUse with(TypeUse use, Limit... limits) {

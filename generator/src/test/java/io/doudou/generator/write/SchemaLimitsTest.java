@@ -87,7 +87,7 @@ class SchemaLimitsTest {
 
     @Test
     void aConstraintWithoutAKeywordBecomesASentence() {
-        var past = new Constraint(new Limit.Moment(true, false), "must be in the past");
+        var past = new Constraint(new Limit.PastOrFuture(true, false), "must be in the past");
         var javaOnly = new Constraint(new Limit.Matches("(?i)x", Set.of()), "must match \"(?i)x\"");
         var limits = new SchemaLimits(Measure.TEXT).withAll(List.of(past, javaOnly));
         var schema = Json.object();

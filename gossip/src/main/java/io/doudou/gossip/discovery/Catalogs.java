@@ -58,16 +58,16 @@ final class Catalogs {
      *
      * @param current the revision in the member's metadata
      */
-    void hear(Catalog catalog, long current) {
+    void receive(Catalog catalog, long current) {
         var known = byMember.get(catalog.member);
-        var isBelieved = known != null && known.revision == current;
-        if (!isBelieved && (known != null || byMember.size() < CATALOGS_MAX)) {
+        var isAccepted = known != null && known.revision == current;
+        if (!isAccepted && (known != null || byMember.size() < CATALOGS_MAX)) {
             byMember.put(catalog.member, catalog);
         }
     }
 
     /** Keeps the catalog of an unknown member until it joins, or newer ones displace it. */
-    void hearEarly(Catalog catalog) {
+    void receiveEarly(Catalog catalog) {
         early.putLast(catalog.member, catalog);
         if (early.size() > CATALOGS_MAX) {
             early.pollFirstEntry();
@@ -82,7 +82,7 @@ final class Catalogs {
     boolean admit(String member, long current) {
         var catalog = early.remove(member);
         if (catalog != null) {
-            hear(catalog, current);
+            receive(catalog, current);
         }
         return catalog != null;
     }
@@ -114,7 +114,7 @@ final class Catalogs {
     }
 
     /** The catalog of one member as user state; empty while there is none. */
-    Optional<byte[]> alone(String member) {
+    Optional<byte[]> stateOf(String member) {
         return Optional.ofNullable(byMember.get(member))
                 .map(catalog -> JsonWriter.write(Catalogs::writeCatalogs, List.of(catalog)));
     }

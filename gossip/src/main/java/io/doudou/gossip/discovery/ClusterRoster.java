@@ -38,6 +38,6 @@ final class ClusterRoster implements Roster {
 
     @Override
     public List<Figure> figures() {
-        return ClusterFigures.of(cluster.stats());
+        return ClusterMetrics.of(cluster.stats());
     }
 }

@@ -78,12 +78,12 @@ public final class GossipRegistry implements Registry {
     // All fields below are guarded by this.
     private final MemberServices services = new MemberServices(view);
     private final Catalogs catalogs = new Catalogs();
-    private final Map<String, Seen> members = new HashMap<>();
-    private final Allowance questions;
-    private final Allowance answers;
+    private final Map<String, KnownPeer> members = new HashMap<>();
+    private final PermitsPerSecond requestLimit;
+    private final PermitsPerSecond responseLimit;
     // Written under the lock. Worker status is read without it, because startup holds it for long.
     private volatile @Nullable Joined joined;
-    private boolean isTried;
+    private boolean isReachChecked;
     private long revision;
     private boolean closed;
 
@@ -96,8 +96,8 @@ public final class GossipRegistry implements Registry {
         this.settings = settings;
         this.clock = clock;
         this.revision = clock.millis();
-        this.questions = new Allowance(REQUESTS_PER_SECOND, clock);
-        this.answers = new Allowance(RESPONSES_PER_SECOND, clock);
+        this.requestLimit = new PermitsPerSecond(REQUESTS_PER_SECOND, clock);
+        this.responseLimit = new PermitsPerSecond(RESPONSES_PER_SECOND, clock);
     }
 
     @Override
@@ -112,11 +112,11 @@ public final class GossipRegistry implements Registry {
         if (service.nodes().isEmpty()) {
             throw new IllegalArgumentException("service " + service.name() + " has no node");
         }
-        var here = joined();
-        here.offer().add(service, ++revision);
-        here.cluster().rejoin();
-        announce(here);
-        tryAddress(here);
+        var current = joined();
+        current.offer().add(service, ++revision);
+        current.cluster().rejoin();
+        announce(current);
+        scheduleReachCheck(current);
     }
 
     @Override
@@ -130,13 +130,15 @@ public final class GossipRegistry implements Registry {
     /** The cluster to leave, if this was the last service. */
     private synchronized Optional<Cluster> remove(Service service) {
         requireOpen();
-        var here = joined;
-        if (here == null || here.offer().whole().isEmpty()) {
+        var current = joined;
+        if (current == null || current.offer().services().isEmpty()) {
             return Optional.empty();
         }
-        here.offer().remove(service, ++revision);
-        announce(here);
-        return here.offer().whole().isEmpty() ? Optional.of(here.cluster()) : Optional.empty();
+        current.offer().remove(service, ++revision);
+        announce(current);
+        return current.offer().services().isEmpty()
+                ? Optional.of(current.cluster())
+                : Optional.empty();
     }
 
     @Override
@@ -169,10 +171,10 @@ public final class GossipRegistry implements Registry {
 
     @Override
     public List<WorkerStatus> workers() {
-        var here = joined;
+        var current = joined;
         var all = new ArrayList<>(workers.statuses());
-        if (here != null) {
-            all.addAll(here.cluster().workers());
+        if (current != null) {
+            all.addAll(current.cluster().workers());
         }
         return all;
     }
@@ -211,7 +213,7 @@ public final class GossipRegistry implements Registry {
     private Joined joined() {
         requireOpen();
         if (joined == null) {
-            var meta = nothing();
+            var meta = emptyMeta();
             var cluster =
                     Cluster.with(settings)
                             .meta(Bytes.of(meta.json("")))
@@ -225,7 +227,7 @@ public final class GossipRegistry implements Registry {
         return joined;
     }
 
-    private NodeMeta nothing() {
+    private NodeMeta emptyMeta() {
         var now = SECONDS.format(clock.instant().truncatedTo(ChronoUnit.SECONDS));
         int weight = settings.get(GossipOptions.WEIGHT);
         // Nodes without a weight have the weight 1.
@@ -233,162 +235,162 @@ public final class GossipRegistry implements Registry {
     }
 
     /** Announces the services of this member, and makes them visible in this process at once. */
-    private void announce(Joined here) {
-        var self = here.cluster().self().name();
-        var meta = here.offer().meta();
-        if (meta.offer().isWhole()) {
+    private void announce(Joined current) {
+        var self = current.cluster().self().name();
+        var meta = current.offer().meta();
+        if (meta.offer().isComplete()) {
             catalogs.forget(self);
         } else {
-            catalogs.put(self, meta.offer().revision(), here.offer().whole());
+            catalogs.put(self, meta.offer().revision(), current.offer().services());
         }
-        exchange.offer(catalogs.state(self));
-        services.replace(self, decorated(here.offer().whole(), meta, false));
-        here.cluster().updateMeta(Bytes.of(here.offer().json()));
+        exchange.setLocalState(catalogs.state(self));
+        services.replace(self, decorated(current.offer().services(), meta, false));
+        current.cluster().updateMeta(Bytes.of(current.offer().json()));
     }
 
     private synchronized void changed(MemberEvent event) {
-        var here = joined;
+        var current = joined;
         var member = event.member();
-        if (closed || here == null || member.name().equals(here.cluster().self().name())) {
+        if (closed || current == null || member.name().equals(current.cluster().self().name())) {
             return;
         }
         if (member.isPresent()) {
             var meta = NodeMeta.read(member.meta().toArray(), host(member));
             meta.ifPresentOrElse(
-                    known -> seen(here, new Seen(member, known)),
-                    () -> forget(here, member.name()));
+                    known -> updatePeer(current, new KnownPeer(member, known)),
+                    () -> forget(current, member.name()));
         } else {
-            forget(here, member.name());
+            forget(current, member.name());
             if (member.status() == Status.DEAD) {
                 services.died(member.name());
             }
         }
-        show(member.name());
+        updateView(member.name());
         if (!member.isPresent()) {
-            services.rivals().forEach(this::show);
+            services.rivals().forEach(this::updateView);
         }
     }
 
-    private void forget(Joined here, String member) {
+    private void forget(Joined current, String member) {
         members.remove(member);
         if (catalogs.forget(member)) {
-            exchange.offer(catalogs.state(here.cluster().self().name()));
+            exchange.setLocalState(catalogs.state(current.cluster().self().name()));
         }
     }
 
     /** Lets another member check once whether it can reach the services of this one. */
-    private void tryAddress(Joined here) {
-        var isOffered = !here.offer().whole().isEmpty();
-        if (!isTried && isOffered && members.values().stream().anyMatch(Seen::isJava)) {
-            isTried = true;
-            ReachTrial.later(settings).execute(this::askForTrial);
+    private void scheduleReachCheck(Joined current) {
+        var isOffered = !current.offer().services().isEmpty();
+        if (!isReachChecked && isOffered && members.values().stream().anyMatch(KnownPeer::isJava)) {
+            isReachChecked = true;
+            ReachCheck.delayedExecutor(settings).execute(this::requestReachCheck);
         }
     }
 
-    private synchronized void askForTrial() {
-        var here = joined;
-        if (!closed && here != null) {
+    private synchronized void requestReachCheck() {
+        var current = joined;
+        if (!closed && current != null) {
             members.values().stream()
-                    .filter(Seen::isJava)
+                    .filter(KnownPeer::isJava)
                     .findAny()
-                    .ifPresent(seen -> ReachTrial.ask(here.cluster(), seen.member().name()));
+                    .ifPresent(peer -> ReachCheck.request(current.cluster(), peer.member().name()));
         }
     }
 
     /** Handles a message of another member. */
     private void received(byte[] message) {
-        OfferQuestion.read(message).ifPresent(this::answer);
-        ReachMessage.read(message).ifPresent(this::tried);
-        var heard = Catalogs.read(message);
-        if (!heard.isEmpty()) {
-            apply(heard);
+        OfferRequest.read(message).ifPresent(this::respond);
+        ReachMessage.read(message).ifPresent(this::onReachMessage);
+        var received = Catalogs.read(message);
+        if (!received.isEmpty()) {
+            apply(received);
         }
     }
 
-    private synchronized void tried(ReachMessage message) {
-        var here = joined;
-        if (closed || here == null) {
+    private synchronized void onReachMessage(ReachMessage message) {
+        var current = joined;
+        if (closed || current == null) {
             return;
         }
         if (!message.helper().isEmpty()) {
-            services.address(here.cluster().self().name())
-                    .ifPresent(address -> ReachTrial.told(message, address));
-        } else if (answers.take()) {
-            var asker = message.asker();
-            var address = services.address(asker);
+            services.address(current.cluster().self().name())
+                    .ifPresent(address -> ReachCheck.onResponse(message, address));
+        } else if (responseLimit.tryAcquire()) {
+            var requester = message.requester();
+            var address = services.address(requester);
             if (address.isPresent()) {
                 Thread.startVirtualThread(
-                        () -> ReachTrial.answer(here.cluster(), asker, address.get()));
+                        () -> ReachCheck.respond(current.cluster(), requester, address.get()));
             }
         }
     }
 
-    private void seen(Joined here, Seen seen) {
-        var cluster = here.cluster();
-        var name = seen.member().name();
-        var offer = seen.meta().offer();
-        members.put(name, seen);
+    private void updatePeer(Joined current, KnownPeer peer) {
+        var cluster = current.cluster();
+        var name = peer.member().name();
+        var offer = peer.meta().offer();
+        members.put(name, peer);
         if (catalogs.admit(name, offer.revision())) {
-            exchange.offer(catalogs.state(cluster.self().name()));
+            exchange.setLocalState(catalogs.state(cluster.self().name()));
         }
-        var isKnown = offer.isWhole() || catalogs.of(name, offer.revision()).isPresent();
-        if (!isKnown && questions.take()) {
-            var question = new OfferQuestion(cluster.self().name());
-            cluster.tell(name, Bytes.of(question.json()));
+        var isKnown = offer.isComplete() || catalogs.of(name, offer.revision()).isPresent();
+        if (!isKnown && requestLimit.tryAcquire()) {
+            var request = new OfferRequest(cluster.self().name());
+            cluster.tell(name, Bytes.of(request.json()));
         }
-        tryAddress(here);
+        scheduleReachCheck(current);
     }
 
-    private synchronized void answer(OfferQuestion question) {
-        if (closed || joined == null || !answers.take()) {
+    private synchronized void respond(OfferRequest request) {
+        if (closed || joined == null || !responseLimit.tryAcquire()) {
             return;
         }
         var cluster = joined.cluster();
-        catalogs.alone(cluster.self().name())
-                .ifPresent(own -> cluster.tellReliably(question.asker(), Bytes.of(own)));
+        catalogs.stateOf(cluster.self().name())
+                .ifPresent(own -> cluster.tellReliably(request.requester(), Bytes.of(own)));
     }
 
     /** Applies offers from another member, its own and those of others. */
-    private synchronized void apply(List<Catalogs.Catalog> heard) {
+    private synchronized void apply(List<Catalogs.Catalog> received) {
         if (closed || joined == null) {
             return;
         }
         var self = joined.cluster().self().name();
-        for (var catalog : heard) {
-            var seen = members.get(catalog.member());
-            if (seen != null) {
-                catalogs.hear(catalog, seen.meta().offer().revision());
-                show(catalog.member());
+        for (var catalog : received) {
+            var peer = members.get(catalog.member());
+            if (peer != null) {
+                catalogs.receive(catalog, peer.meta().offer().revision());
+                updateView(catalog.member());
             } else if (!catalog.member().equals(self)) {
-                catalogs.hearEarly(catalog);
+                catalogs.receiveEarly(catalog);
             }
         }
-        exchange.offer(catalogs.state(self));
+        exchange.setLocalState(catalogs.state(self));
     }
 
-    private void show(String member) {
-        var seen = members.get(member);
-        services.replace(member, seen == null ? List.of() : services(seen));
+    private void updateView(String member) {
+        var peer = members.get(member);
+        services.replace(member, peer == null ? List.of() : services(peer));
     }
 
-    private List<Service> services(Seen seen) {
-        var meta = seen.meta();
+    private List<Service> services(KnownPeer peer) {
+        var meta = peer.meta();
         var offer = meta.offer();
         var whole =
-                offer.isWhole()
+                offer.isComplete()
                         ? offer.services()
-                        : catalogs.of(seen.member().name(), offer.revision())
+                        : catalogs.of(peer.member().name(), offer.revision())
                                 .orElse(offer.services());
-        var isSuspect = seen.member().status() == Status.SUSPECT;
-        return decorated(whole.isEmpty() ? List.of(plain(seen)) : whole, meta, isSuspect);
+        var isSuspect = peer.member().status() == Status.SUSPECT;
+        return decorated(whole.isEmpty() ? List.of(plain(peer)) : whole, meta, isSuspect);
     }
 
     /** The single service of a member whose metadata have only go-doudou's eight keys. */
-    private static Service plain(Seen seen) {
-        var meta = seen.meta();
-        var address = meta.baseUrl(host(seen.member()));
+    private static Service plain(KnownPeer peer) {
+        var meta = peer.meta();
+        var address = meta.baseUrl(host(peer.member()));
         return Service.of(
-                meta.service(), List.of(new Node(seen.member().name(), address, Map.of())));
+                meta.service(), List.of(new Node(peer.member().name(), address, Map.of())));
     }
 
     private static List<Service> decorated(
@@ -424,7 +426,7 @@ public final class GossipRegistry implements Registry {
     private record Joined(Cluster cluster, LocalOffer offer) {}
 
     /** Another member, and its metadata. */
-    private record Seen(Member member, NodeMeta meta) {
+    private record KnownPeer(Member member, NodeMeta meta) {
 
         /** Whether it is a Java program, which understands our own messages. */
         boolean isJava() {

@@ -43,7 +43,7 @@ final class LocalOffer {
      * @throws IllegalArgumentException when it would not fit; then nothing has changed
      */
     void add(Service service, long revision) {
-        var before = whole();
+        var before = services();
         offered.register(service);
         try {
             fit(revision);
@@ -61,7 +61,7 @@ final class LocalOffer {
     }
 
     /** All services, complete. */
-    List<Service> whole() {
+    List<Service> services() {
         return offered.list().stream().flatMap(name -> offered.lookup(name).stream()).toList();
     }
 
@@ -75,18 +75,18 @@ final class LocalOffer {
     }
 
     private void fit(long revision) {
-        var services = whole();
+        var services = services();
         var named = named(services);
         var offers =
                 List.of(
                         new Offer(services, 0),
-                        new Offer(thin(services, LocalOffer::withoutEndpoints), revision),
-                        new Offer(thin(services, LocalOffer::bare), revision),
-                        new Offer(thin(first(services), LocalOffer::bare), revision),
+                        new Offer(reduce(services, LocalOffer::withoutEndpoints), revision),
+                        new Offer(reduce(services, LocalOffer::bare), revision),
+                        new Offer(reduce(first(services), LocalOffer::bare), revision),
                         new Offer(List.of(), revision));
         int bytes = 0;
         for (var offer : offers) {
-            var candidate = named.offering(offer);
+            var candidate = named.withOffer(offer);
             bytes = candidate.json(host).length;
             if (bytes <= META_BYTES_MAX) {
                 meta = candidate;
@@ -104,9 +104,9 @@ final class LocalOffer {
         if (first.isEmpty()) {
             return named("", "", 0);
         }
-        var home = URI.create(address(first.get()));
-        var path = home.getRawPath() == null ? "" : home.getRawPath();
-        return named(first.get().name(), path, Math.max(0, home.getPort()));
+        var baseUrl = URI.create(address(first.get()));
+        var path = baseUrl.getRawPath() == null ? "" : baseUrl.getRawPath();
+        return named(first.get().name(), path, Math.max(0, baseUrl.getPort()));
     }
 
     private NodeMeta named(String service, String path, int port) {
@@ -127,8 +127,8 @@ final class LocalOffer {
         return address(service).contains("://");
     }
 
-    private static List<Service> thin(List<Service> services, UnaryOperator<Service> less) {
-        return services.stream().map(less).toList();
+    private static List<Service> reduce(List<Service> services, UnaryOperator<Service> reduction) {
+        return services.stream().map(reduction).toList();
     }
 
     private static Service withoutEndpoints(Service service) {

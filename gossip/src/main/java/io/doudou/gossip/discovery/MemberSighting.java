@@ -26,8 +26,8 @@ public final class MemberSighting {
     public static Sighting of(String name, String host, Status status, Bytes meta) {
         var json = meta.toArray();
         return NodeMeta.read(json, host)
-                .map(node -> sighting(name, host, word(status), node, json))
-                .orElseGet(() -> new Sighting("", name, "", word(status), Map.of()));
+                .map(node -> sighting(name, host, toStatus(status), node, json))
+                .orElseGet(() -> new Sighting("", name, "", toStatus(status), Map.of()));
     }
 
     private static Sighting sighting(
@@ -61,7 +61,7 @@ public final class MemberSighting {
         }
     }
 
-    private static Sighting.Status word(Status status) {
+    private static Sighting.Status toStatus(Status status) {
         return switch (status) {
             case ALIVE -> Sighting.Status.ALIVE;
             case SUSPECT -> Sighting.Status.SUSPECT;

@@ -52,11 +52,10 @@ record NodeMeta(
 
     private static final String DATA_KEY = "},\"data\":";
 
-    private static final NodeMeta NOTHING =
-            new NodeMeta("", "", 0, "", Build.UNKNOWN, 0, Offer.NONE);
+    private static final NodeMeta EMPTY = new NodeMeta("", "", 0, "", Build.UNKNOWN, 0, Offer.NONE);
 
     /** A copy with another offer. */
-    NodeMeta offering(Offer other) {
+    NodeMeta withOffer(Offer other) {
         return new NodeMeta(service, routeRootPath, port, registeredAt, build, weight, other);
     }
 
@@ -82,7 +81,7 @@ record NodeMeta(
             out.beginObject();
             out.name(DATA, 0);
             services.write(out, offer.services());
-            if (!offer.isWhole()) {
+            if (!offer.isComplete()) {
                 out.name(DATA, 1);
                 out.value(offer.revision());
             }
@@ -126,7 +125,7 @@ record NodeMeta(
         if (problems.count() > 0) {
             return Optional.empty();
         }
-        return Optional.of(meta.offering(readOffer(json, meta.baseUrl(host))));
+        return Optional.of(meta.withOffer(readOffer(json, meta.baseUrl(host))));
     }
 
     /**
@@ -139,15 +138,15 @@ record NodeMeta(
         return at < 0 ? "" : text.substring(at + DATA_KEY.length(), text.length() - 1);
     }
 
-    private static Offer readOffer(byte[] json, String home) {
-        var services = new OfferJson(home).codec();
+    private static Offer readOffer(byte[] json, String baseUrl) {
+        var services = new OfferJson(baseUrl).codec();
         var problems = new Problems();
         var offer = JsonReader.read(json, "meta", in -> readOffer(in, services), problems);
         return problems.count() > 0 ? Offer.NONE : offer;
     }
 
     private static NodeMeta readOuter(JsonReader in) {
-        var meta = NOTHING;
+        var meta = EMPTY;
         var object = in.object(OUTER);
         for (int field = object.next(); field >= 0; field = object.next()) {
             if (field == 0 && !in.takeNull()) {

@@ -37,7 +37,7 @@ record Offer(List<Service> services, long revision) {
                 .or(() -> addresses.stream().findFirst());
     }
 
-    boolean isWhole() {
+    boolean isComplete() {
         return revision == 0;
     }
 }

@@ -33,7 +33,7 @@ final class OfferExchange implements ClusterApplication, AutoCloseable {
     }
 
     /** Sets the state that is sent to others. */
-    void offer(byte[] state) {
+    void setLocalState(byte[] state) {
         local = state.length == 0 ? Bytes.NIL : Bytes.of(state);
     }
 

@@ -40,10 +40,10 @@ final class OfferJson {
             JsonFields.none().optional("name").optional("type").optional("fields");
 
     /** Base URL of the member: the address of nodes without one. */
-    private final String home;
+    private final String baseUrl;
 
-    OfferJson(String home) {
-        this.home = home;
+    OfferJson(String baseUrl) {
+        this.baseUrl = baseUrl;
     }
 
     /** Reads and writes the services of the member. */
@@ -74,7 +74,7 @@ final class OfferJson {
         out.beginObject();
         out.name(NODE, 0);
         out.value(node.id());
-        writeText(out, NODE, 1, node.address().equals(home) ? "" : node.address());
+        writeText(out, NODE, 1, node.address().equals(baseUrl) ? "" : node.address());
         writeMetadata(out, NODE, 2, node.metadata());
         out.endObject();
     }
@@ -143,7 +143,7 @@ final class OfferJson {
 
     private Node readNode(JsonReader in) {
         var id = "";
-        var address = home;
+        var address = baseUrl;
         var metadata = Map.<String, String>of();
         var object = in.object(NODE);
         for (int field = object.next(); field >= 0; field = object.next()) {

@@ -14,21 +14,21 @@ import java.util.stream.Stream;
  * A request to check whether the services of a member can be called at their announced address, or
  * the result. The address is not included: the other member tries what its own callers would use.
  *
- * @param asker the member whose services are checked
+ * @param requester the member whose services are checked
  * @param helper the member that checked them; empty in the request
  * @param reach the result; empty in the request
  */
-record ReachMessage(String asker, String helper, Optional<Reach> reach) {
+record ReachMessage(String requester, String helper, Optional<Reach> reach) {
 
     private static final JsonFields FIELDS =
             JsonFields.none().required("reachOf").optional("by").optional("reach");
 
-    static ReachMessage question(String asker) {
-        return new ReachMessage(asker, "", Optional.empty());
+    static ReachMessage request(String requester) {
+        return new ReachMessage(requester, "", Optional.empty());
     }
 
-    static ReachMessage answer(String asker, String helper, Reach reach) {
-        return new ReachMessage(asker, helper, Optional.of(reach));
+    static ReachMessage response(String requester, String helper, Reach reach) {
+        return new ReachMessage(requester, helper, Optional.of(reach));
     }
 
     byte[] json() {
@@ -39,7 +39,7 @@ record ReachMessage(String asker, String helper, Optional<Reach> reach) {
     private void write(JsonWriter out) {
         out.beginObject();
         out.name(FIELDS, 0);
-        out.value(asker);
+        out.value(requester);
         if (reach.isPresent()) {
             out.name(FIELDS, 1);
             out.value(helper);
@@ -60,18 +60,18 @@ record ReachMessage(String asker, String helper, Optional<Reach> reach) {
     }
 
     private static ReachMessage read(JsonReader in) {
-        var asker = "";
+        var requester = "";
         var helper = "";
         var reach = "";
         var object = in.object(FIELDS);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
-                case 0 -> asker = in.string();
+                case 0 -> requester = in.string();
                 case 1 -> helper = in.string();
                 default -> reach = in.string();
             }
         }
-        return new ReachMessage(asker, helper, known(reach));
+        return new ReachMessage(requester, helper, known(reach));
     }
 
     /** Unknown values, which a later release may send, are ignored. */

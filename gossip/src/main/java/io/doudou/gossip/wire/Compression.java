@@ -20,7 +20,7 @@ final class Compression {
         compressed.clear();
         encoder.compress(content, 0, length, compressed);
         message.clear();
-        MessageWriter.compressedHead(compressed.length(), message);
+        MessageWriter.compressedHeader(compressed.length(), message);
         message.put(compressed.array(), 0, compressed.length());
         return message;
     }

@@ -30,7 +30,7 @@ final class Crypt {
     static final int FAILED = -1;
 
     private final KeyRing keyRing;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final byte[] label;
     private final Cipher encrypting = cipher();
     private final Cipher decrypting = cipher();
@@ -40,9 +40,9 @@ final class Crypt {
 
     private List<SecretKey> secrets = List.of();
 
-    Crypt(Envelope envelope, RandomGenerator chance) {
+    Crypt(Envelope envelope, RandomGenerator random) {
         this.keyRing = envelope.keyRing();
-        this.chance = chance;
+        this.random = random;
         this.label = envelope.label().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -63,9 +63,9 @@ final class Crypt {
     }
 
     /** Appends version, nonce, encrypted bytes and tag; the ring must have a key. */
-    void seal(int version, byte[] plain, int length, byte[] before, PackWriter out) {
+    void seal(int version, byte[] plain, int length, byte[] associatedData, PackWriter out) {
         var nonce = new byte[NONCE_BYTES];
-        chance.nextBytes(nonce);
+        random.nextBytes(nonce);
         out.put(version);
         out.put(nonce);
         try {
@@ -73,7 +73,7 @@ final class Crypt {
                     Cipher.ENCRYPT_MODE,
                     secrets().getFirst(),
                     new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
-            encrypting.updateAAD(before);
+            encrypting.updateAAD(associatedData);
             encrypting.updateAAD(label);
             out.put(encrypting.doFinal(padded(version, plain, length)));
         } catch (GeneralSecurityException e) {
@@ -84,17 +84,17 @@ final class Crypt {
     /**
      * Decrypts, trying each key.
      *
-     * @param before the additional authenticated data
+     * @param associatedData the additional authenticated data
      * @param plain receives the bytes; at least as long as the input
      * @return the number of bytes, or {@link #FAILED}
      */
-    int open(byte[] sealed, int from, int to, byte[] before, byte[] plain) {
+    int open(byte[] sealed, int from, int to, byte[] associatedData, byte[] plain) {
         int version = to - from < OVERHEAD ? FAILED : sealed[from] & 0xff;
         if (version < 0 || version > VERSION_MAX) {
             return FAILED;
         }
         for (var secret : secrets()) {
-            int length = open(secret, sealed, from + 1, to, before, plain);
+            int length = open(secret, sealed, from + 1, to, associatedData, plain);
             if (length != FAILED) {
                 return version == VERSION_PADDED ? unpadded(plain, length) : length;
             }
@@ -103,13 +103,18 @@ final class Crypt {
     }
 
     private int open(
-            SecretKey secret, byte[] sealed, int from, int to, byte[] before, byte[] plain) {
+            SecretKey secret,
+            byte[] sealed,
+            int from,
+            int to,
+            byte[] associatedData,
+            byte[] plain) {
         try {
             decrypting.init(
                     Cipher.DECRYPT_MODE,
                     secret,
                     new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, from, NONCE_BYTES));
-            decrypting.updateAAD(before);
+            decrypting.updateAAD(associatedData);
             decrypting.updateAAD(label);
             int start = from + NONCE_BYTES;
             return decrypting.doFinal(sealed, start, to - start, plain, 0);

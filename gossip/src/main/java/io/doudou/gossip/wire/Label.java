@@ -8,7 +8,7 @@ import java.util.Arrays;
 /** The header with the name of the cluster: a mark, a length, the label. */
 final class Label {
 
-    private static final int HEAD_BYTES = 2;
+    private static final int PREFIX_BYTES = 2;
 
     private final byte[] header;
     private final boolean isStripped;
@@ -29,7 +29,7 @@ final class Label {
         if (from == to || (bytes[from] & 0xff) != Type.LABEL) {
             return 0;
         }
-        return HEAD_BYTES + (to - from > 1 ? bytes[from + 1] & 0xff : 1);
+        return PREFIX_BYTES + (to - from > 1 ? bytes[from + 1] & 0xff : 1);
     }
 
     /** Why a message with this header is not for this member; null if it is. */
@@ -46,10 +46,10 @@ final class Label {
     }
 
     private static byte[] header(byte[] label) {
-        var header = new byte[HEAD_BYTES + label.length];
+        var header = new byte[PREFIX_BYTES + label.length];
         header[0] = (byte) Type.LABEL;
         header[1] = (byte) label.length;
-        System.arraycopy(label, 0, header, HEAD_BYTES, label.length);
+        System.arraycopy(label, 0, header, PREFIX_BYTES, label.length);
         return header;
     }
 }

@@ -14,7 +14,7 @@ final class MessageReader {
     private static final int INDIRECT_PING = PING | Field.set(Field.TARGET, Field.PORT, Field.NACK);
     private static final int ACK = Field.set(Field.SEQ_NO, Field.PAYLOAD);
     private static final int NACK = Field.set(Field.SEQ_NO);
-    private static final int RUMOUR = Field.set(Field.INCARNATION, Field.NODE, Field.FROM);
+    private static final int SUSPECT_OR_DEAD = Field.set(Field.INCARNATION, Field.NODE, Field.FROM);
     private static final int MEMBER =
             Field.set(Field.INCARNATION, Field.ADDR, Field.PORT, Field.META, Field.VSN);
     private static final int ALIVE = MEMBER | Field.set(Field.NODE);
@@ -69,12 +69,12 @@ final class MessageReader {
     }
 
     Suspect suspect() {
-        fields.read(in, RUMOUR);
+        fields.read(in, SUSPECT_OR_DEAD);
         return new Suspect(fields.incarnation, fields.node, fields.from);
     }
 
     Dead dead() {
-        fields.read(in, RUMOUR);
+        fields.read(in, SUSPECT_OR_DEAD);
         return new Dead(fields.incarnation, fields.node, fields.from);
     }
 
@@ -106,12 +106,12 @@ final class MessageReader {
     }
 
     /** Reads flag, count and length into the fields. */
-    void pushPullHead() {
+    void pushPullHeader() {
         fields.read(in, PUSH_PULL);
     }
 
     /** Reads the length into the fields. */
-    void userHead() {
+    void userHeader() {
         fields.read(in, USER);
     }
 

@@ -14,14 +14,15 @@ final class MessageWriter {
             case Ack ack -> ack(ack, out);
             case Nack nack -> nack(nack, out);
             case Suspect suspect ->
-                    rumour(
+                    suspectOrDead(
                             Type.SUSPECT,
                             suspect.from(),
                             suspect.incarnation(),
                             suspect.node(),
                             out);
             case Alive alive -> alive(alive, out);
-            case Dead dead -> rumour(Type.DEAD, dead.from(), dead.incarnation(), dead.node(), out);
+            case Dead dead ->
+                    suspectOrDead(Type.DEAD, dead.from(), dead.incarnation(), dead.node(), out);
             case UserMessage user -> {
                 out.put(Type.USER);
                 out.put(user.payload().array());
@@ -33,7 +34,7 @@ final class MessageWriter {
         switch (message) {
             case PushPull state -> pushPull(state, out);
             case UserMessage user -> {
-                userHead(user.payload().length(), out);
+                userHeader(user.payload().length(), out);
                 out.put(user.payload().array());
             }
             case Ping ping -> ping(ping, out);
@@ -48,16 +49,16 @@ final class MessageWriter {
     }
 
     /** Writes the header of compressed bytes. */
-    static void compressedHead(int length, PackWriter out) {
+    static void compressedHeader(int length, PackWriter out) {
         out.put(Type.COMPRESSED);
         out.map(2);
         out.key(Field.ALGO);
         out.put(0);
         out.key(Field.BUF);
-        out.rawHead(length);
+        out.rawHeader(length);
     }
 
-    static void pushPullHead(boolean joins, int nodes, int userState, PackWriter out) {
+    static void pushPullHeader(boolean joins, int nodes, int userState, PackWriter out) {
         out.put(Type.PUSH_PULL);
         out.map(3);
         out.key(Field.JOIN);
@@ -68,7 +69,7 @@ final class MessageWriter {
         out.signed(userState);
     }
 
-    static void userHead(int length, PackWriter out) {
+    static void userHeader(int length, PackWriter out) {
         out.put(Type.USER);
         out.map(1);
         out.key(Field.USER_MSG_LEN);
@@ -93,7 +94,7 @@ final class MessageWriter {
     }
 
     private static void pushPull(PushPull state, PackWriter out) {
-        pushPullHead(state.joins(), state.nodes().size(), state.userState().length(), out);
+        pushPullHeader(state.joins(), state.nodes().size(), state.userState().length(), out);
         for (var node : state.nodes()) {
             nodeState(node, out);
         }
@@ -142,7 +143,7 @@ final class MessageWriter {
         out.unsigned(nack.sequence());
     }
 
-    private static void rumour(
+    private static void suspectOrDead(
             int type, String from, long incarnation, String node, PackWriter out) {
         out.put(type);
         out.map(3);
@@ -198,7 +199,7 @@ final class MessageWriter {
             out.put(PackReader.NIL);
             return;
         }
-        out.rawHead(Versions.BYTES);
+        out.rawHeader(Versions.BYTES);
         out.put(versions.protocolMin());
         out.put(versions.protocolMax());
         out.put(versions.protocol());

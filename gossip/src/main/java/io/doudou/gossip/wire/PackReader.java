@@ -53,7 +53,7 @@ final class PackReader {
     /** The deepest nesting of values with unknown keys. */
     private static final int DEPTH_MAX = 32;
 
-    private static final int NOT_THERE = -1;
+    private static final int NIL_LENGTH = -1;
 
     private byte[] bytes = {};
     private int position;
@@ -181,7 +181,7 @@ final class PackReader {
     }
 
     Bytes bytes() {
-        if (!raw() || rawLength == NOT_THERE) {
+        if (!raw() || rawLength == NIL_LENGTH) {
             return Bytes.NIL;
         }
         return repeats.bytes(rawBytes, rawFrom, rawLength);
@@ -219,7 +219,7 @@ final class PackReader {
             case ARRAY16 -> numbers(uint(2));
             case ARRAY32 -> numbers(uint(4));
             case NIL -> {
-                rawLength = NOT_THERE;
+                rawLength = NIL_LENGTH;
                 yield refusal == null;
             }
             default -> {

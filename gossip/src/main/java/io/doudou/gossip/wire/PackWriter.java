@@ -121,12 +121,12 @@ final class PackWriter {
 
     /** Bytes with their length in front. */
     void raw(byte[] content) {
-        rawHead(content.length);
+        rawHeader(content.length);
         put(content);
     }
 
     /** Writes the length prefix of the bytes that follow. */
-    void rawHead(int count) {
+    void rawHeader(int count) {
         if (count < PackReader.FIX_RAW_END - PackReader.FIX_RAW) {
             put(PackReader.FIX_RAW | count);
         } else if (count < 0x1_0000) {

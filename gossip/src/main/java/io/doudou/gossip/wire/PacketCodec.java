@@ -23,11 +23,11 @@ public final class PacketCodec {
     /**
      * @param envelope label, encryption and compression of the cluster
      * @param limits the size limits
-     * @param chance the source of encryption nonces: a {@link java.security.SecureRandom} except in
+     * @param random the source of encryption nonces: a {@link java.security.SecureRandom} except in
      *     simulations
      */
-    public PacketCodec(Envelope envelope, WireLimits limits, RandomGenerator chance) {
-        this(envelope, limits, chance, Repeats.NONE);
+    public PacketCodec(Envelope envelope, WireLimits limits, RandomGenerator random) {
+        this(envelope, limits, random, Repeats.NONE);
     }
 
     /**
@@ -36,8 +36,8 @@ public final class PacketCodec {
      * @param repeats a cache that members on the same thread may share
      */
     public PacketCodec(
-            Envelope envelope, WireLimits limits, RandomGenerator chance, Repeats repeats) {
-        var crypt = new Crypt(envelope, chance);
+            Envelope envelope, WireLimits limits, RandomGenerator random, Repeats repeats) {
+        var crypt = new Crypt(envelope, random);
         sealer = new PacketSealer(envelope, limits, crypt);
         opener = new PacketOpener(envelope, limits, crypt, repeats);
     }

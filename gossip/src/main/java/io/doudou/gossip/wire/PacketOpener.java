@@ -101,12 +101,12 @@ final class PacketOpener {
      */
     private void readCompound(byte[] bytes, int from, int to, int depth, PacketInbox inbox) {
         int count = from < to ? bytes[from] & 0xff : Integer.MAX_VALUE;
-        long head = 1 + 2L * count;
-        if (head > to - from) {
+        long headerBytes = 1 + 2L * count;
+        if (headerBytes > to - from) {
             inbox.refuse(Refusal.TRUNCATED);
             return;
         }
-        int start = from + (int) head;
+        int start = from + (int) headerBytes;
         for (int i = 0; i < count && parts <= PARTS_MAX; i++) {
             int length = int16(bytes, from + 1 + 2 * i);
             if (length > to - start) {

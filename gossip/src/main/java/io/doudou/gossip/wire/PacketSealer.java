@@ -9,8 +9,8 @@ import java.util.zip.CRC32;
  */
 final class PacketSealer {
 
-    private static final int COMPOUND_HEAD = 2;
-    private static final int CHECKSUM_HEAD = 5;
+    private static final int COMPOUND_HEADER_BYTES = 2;
+    private static final int CHECKSUM_HEADER_BYTES = 5;
     private static final int PART_BYTES_MAX = 0xffff;
     private static final byte[] NOTHING = {};
 
@@ -34,8 +34,8 @@ final class PacketSealer {
     int partsBytesMax() {
         int encryption = encrypts() ? Crypt.overheadMax(envelope.encryptionVersion()) : 0;
         return limits.packetBytes()
-                - COMPOUND_HEAD
-                - CHECKSUM_HEAD
+                - COMPOUND_HEADER_BYTES
+                - CHECKSUM_HEADER_BYTES
                 - encryption
                 - label.header().length;
     }

@@ -18,14 +18,14 @@ public final class StreamCodec {
     /**
      * @param envelope label, encryption and compression of the cluster
      * @param limits the size limits
-     * @param chance the source of encryption nonces: a {@link java.security.SecureRandom} except in
+     * @param random the source of encryption nonces: a {@link java.security.SecureRandom} except in
      *     simulations
      */
-    public StreamCodec(Envelope envelope, WireLimits limits, RandomGenerator chance) {
+    public StreamCodec(Envelope envelope, WireLimits limits, RandomGenerator random) {
         this.envelope = envelope;
         this.limits = limits;
         this.label = new Label(envelope);
-        this.crypt = new Crypt(envelope, chance);
+        this.crypt = new Crypt(envelope, random);
     }
 
     /**
@@ -79,9 +79,9 @@ public final class StreamCodec {
     private void encrypted(PackWriter content, PackWriter out) {
         int length = Crypt.sealedLength(envelope.encryptionVersion(), content.length());
         atMost(limits.frameBytesMax(), length, "encrypted message");
-        var head = frameHead(length);
-        out.put(head);
-        crypt.seal(envelope.encryptionVersion(), content.array(), content.length(), head, out);
+        var header = frameHeader(length);
+        out.put(header);
+        crypt.seal(envelope.encryptionVersion(), content.array(), content.length(), header, out);
     }
 
     private void check(StreamMessage message) {
@@ -104,7 +104,7 @@ public final class StreamCodec {
     }
 
     /** The header of an encrypted frame, which is authenticated with it. */
-    private static byte[] frameHead(int length) {
+    private static byte[] frameHeader(int length) {
         return new byte[] {
             Type.ENCRYPTED,
             (byte) (length >>> 24),

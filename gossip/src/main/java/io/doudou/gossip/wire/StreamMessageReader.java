@@ -70,7 +70,7 @@ final class StreamMessageReader {
     }
 
     private UserMessage user(byte[] bytes, int from, int to) {
-        reader.userHead();
+        reader.userHeader();
         checked(reader, from, to);
         if (refusal == null && reader.fields.length > limits.userMessageBytesMax()) {
             refusal = Refusal.TOO_LARGE;
@@ -91,19 +91,19 @@ final class StreamMessageReader {
 
     private List<NodeState> begin(int from, int to) {
         var states = new ArrayList<NodeState>();
-        reader.pushPullHead();
+        reader.pushPullHeader();
         checked(reader, from, to);
-        var head = reader.fields;
+        var header = reader.fields;
         if (refusal != null) {
             return states;
         }
-        if (head.count > limits.nodesMax() || head.length > limits.userStateBytesMax()) {
+        if (header.count > limits.nodesMax() || header.length > limits.userStateBytesMax()) {
             refusal = Refusal.TOO_LARGE;
             return states;
         }
-        joins = head.flag;
-        nodesLeft = head.count;
-        userStateLength = (int) head.length;
+        joins = header.flag;
+        nodesLeft = header.count;
+        userStateLength = (int) header.length;
         position = reader.in.position();
         nodes = states;
         return states;

@@ -35,7 +35,7 @@ public final class StreamReader {
     }
 
     private static final NeedsMore NEEDS_MORE = new NeedsMore();
-    private static final int FRAME_HEAD = 5;
+    private static final int FRAME_HEADER_BYTES = 5;
 
     /** The limit of values around compressed bytes, because each attempt parses them again. */
     private static final int TOKENS_MAX = 4096;
@@ -101,8 +101,8 @@ public final class StreamReader {
 
     /** The buffer grows only with the bytes that arrive, whatever length was declared. */
     private void take(ByteBuffer bytes) {
-        int room = limits.streamBytesMax() - length;
-        int count = Math.min(room, bytes.remaining());
+        int capacity = limits.streamBytesMax() - length;
+        int count = Math.min(capacity, bytes.remaining());
         if (received.length - length < count) {
             int more = Math.max(SMALL, 2 * received.length);
             received = Arrays.copyOf(received, Math.max(length + count, more));
@@ -115,14 +115,14 @@ public final class StreamReader {
         if (start < 0) {
             var refusal = label == null ? null : label.refusal(received, 0, length);
             if (refusal == Refusal.TRUNCATED) {
-                return more(Label.length(received, 0, length));
+                return needsMore(Label.length(received, 0, length));
             }
             if (refusal != null) {
                 return new Refused(refusal);
             }
             start = label == null ? 0 : Label.length(received, 0, length);
         }
-        return start == length ? more(start + 1L) : outer();
+        return start == length ? needsMore(start + 1L) : outer();
     }
 
     private Progress outer() {
@@ -136,24 +136,24 @@ public final class StreamReader {
     }
 
     private Progress encrypted() {
-        int begin = start + FRAME_HEAD;
+        int begin = start + FRAME_HEADER_BYTES;
         if (length < begin) {
-            return more(begin);
+            return needsMore(begin);
         }
         long frame = ByteBuffer.wrap(received).getInt(start + 1) & 0xffff_ffffL;
         if (frame > limits.frameBytesMax()) {
             return new Refused(Refusal.TOO_LARGE);
         }
         int end = begin + (int) frame;
-        return length < end ? more(end) : decrypted(begin, end);
+        return length < end ? needsMore(end) : decrypted(begin, end);
     }
 
     private Progress decrypted(int begin, int end) {
         var plain = new byte[end - begin];
-        var head = Arrays.copyOfRange(received, start, begin);
-        int count = crypt.open(received, begin, end, head, plain);
+        var header = Arrays.copyOfRange(received, start, begin);
+        int count = crypt.open(received, begin, end, header, plain);
         if (count != Crypt.FAILED) {
-            return whole(content(plain, 0, count));
+            return requireComplete(content(plain, 0, count));
         }
         boolean isKnown = begin < end && (received[begin] & 0xff) <= Crypt.VERSION_MAX;
         return new Refused(isKnown ? Refusal.KEY_DIFFERS : Refusal.ENCRYPTION_VERSION);
@@ -176,7 +176,7 @@ public final class StreamReader {
             return new Refused(Refusal.TOO_LARGE);
         }
         if (refusal == Refusal.TRUNCATED) {
-            return more(to + fields.in.missing());
+            return needsMore(to + fields.in.missing());
         }
         if (refusal != null) {
             return new Refused(refusal);
@@ -200,14 +200,14 @@ public final class StreamReader {
         }
         return lzw.length() == 0
                 ? new Refused(Refusal.EMPTY)
-                : whole(message(lzw.output(), 0, lzw.length()));
+                : requireComplete(message(lzw.output(), 0, lzw.length()));
     }
 
     private Progress message(byte[] bytes, int from, int to) {
         var message = messages.read(bytes, from, to);
         var refusal = messages.refusal();
         if (refusal == Refusal.TRUNCATED) {
-            return more(to + messages.missing());
+            return needsMore(to + messages.missing());
         }
         return message == null || refusal != null
                 ? new Refused(refusal == null ? Refusal.UNKNOWN_TYPE : refusal)
@@ -215,11 +215,11 @@ public final class StreamReader {
     }
 
     /** Within a complete layer, missing bytes are an error. */
-    private static Progress whole(Progress progress) {
+    private static Progress requireComplete(Progress progress) {
         return progress instanceof NeedsMore ? new Refused(Refusal.TRUNCATED) : progress;
     }
 
-    private Progress more(long total) {
+    private Progress needsMore(long total) {
         needed = Math.max(total, length + 1L);
         return NEEDS_MORE;
     }

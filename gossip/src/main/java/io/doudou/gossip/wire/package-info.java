@@ -5,7 +5,7 @@
  * back, {@link io.doudou.gossip.wire.StreamCodec} to messages on connections; an {@link
  * io.doudou.gossip.wire.Envelope} has label, keys and compression of the cluster. An unreadable
  * message is a {@link io.doudou.gossip.wire.Refusal}, never an exception, and no input makes a
- * codec use more memory than its limits. Sees nothing but the JDK. Begin with {@code
+ * codec use more memory than its limits. Uses nothing but the JDK. Begin with {@code
  * PacketMessage}.
  */
 @NullMarked

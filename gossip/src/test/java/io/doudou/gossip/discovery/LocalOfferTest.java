@@ -52,7 +52,7 @@ class LocalOfferTest {
         assertThat(offer.json()).hasSizeLessThanOrEqualTo(LocalOffer.META_BYTES_MAX);
         assertThat(offer.meta().offer().revision()).isEqualTo(9);
         assertThat(offer.meta().offer().services().getFirst().endpoints()).isEmpty();
-        assertThat(offer.whole()).containsExactly(service);
+        assertThat(offer.services()).containsExactly(service);
     }
 
     @Test
@@ -63,7 +63,7 @@ class LocalOfferTest {
         }
         assertThat(offer.meta().service()).isEqualTo("usersvc");
         assertThat(offer.meta().offer()).isEqualTo(new Offer(List.of(), 39));
-        assertThat(offer.whole().getFirst().nodes()).hasSize(40);
+        assertThat(offer.services().getFirst().nodes()).hasSize(40);
     }
 
     @Test
@@ -74,7 +74,7 @@ class LocalOfferTest {
         assertThatThrownBy(() -> offer.add(large, 2))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the limit is 512");
-        assertThat(offer.whole()).containsExactly(users);
+        assertThat(offer.services()).containsExactly(users);
         assertThat(offer.meta().service()).isEqualTo("usersvc");
     }
 

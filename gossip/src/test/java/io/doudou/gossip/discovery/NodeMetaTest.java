@@ -46,9 +46,9 @@ class NodeMetaTest {
         var node = new Node("a", "http://10.0.0.5:6061", Map.of("weight", "5"));
         var other = new Node("b", "https://users.example.com", Map.of());
         var offer = new Offer(List.of(Service.of("usersvc", List.of(node, other))), 7);
-        var json = USERS.offering(offer).json("10.0.0.5");
+        var json = USERS.withOffer(offer).json("10.0.0.5");
         assertThat(new String(json, StandardCharsets.UTF_8)).doesNotContain("http://10.0.0.5");
-        assertThat(NodeMeta.read(json, "10.0.0.5")).contains(USERS.offering(offer));
+        assertThat(NodeMeta.read(json, "10.0.0.5")).contains(USERS.withOffer(offer));
     }
 
     @Test

@@ -14,10 +14,10 @@ class ReachMessageTest {
 
     @Test
     void requestAndResponseRoundTrip() {
-        var question = ReachMessage.question("one");
-        assertThat(ReachMessage.read(question.json())).contains(question);
-        var answer = ReachMessage.answer("one", "two", Reach.UNKNOWN_HOST);
-        assertThat(ReachMessage.read(answer.json())).contains(answer);
+        var request = ReachMessage.request("one");
+        assertThat(ReachMessage.read(request.json())).contains(request);
+        var response = ReachMessage.response("one", "two", Reach.UNKNOWN_HOST);
+        assertThat(ReachMessage.read(response.json())).contains(response);
     }
 
     @ParameterizedTest

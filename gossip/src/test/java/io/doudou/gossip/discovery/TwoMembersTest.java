@@ -111,18 +111,18 @@ class TwoMembersTest {
             leaves.close();
             seen(watch, List::isEmpty);
         }
-        var heard = new LinkedBlockingQueue<Bytes>();
-        var peer = peer("peer", port, heard);
-        assertThat(members(heard.take())).containsExactly("stays");
+        var received = new LinkedBlockingQueue<Bytes>();
+        var peer = peer("peer", port, received);
+        assertThat(members(received.take())).containsExactly("stays");
 
         var stale = new Catalogs();
         stale.put("leaves", 1, List.of(Service.of("usersvc", List.of(NODE))));
         var responses = new LinkedBlockingQueue<Bytes>();
-        var asker = peer("asker", port, responses);
+        var requester = peer("asker", port, responses);
         responses.take();
-        peer.tell("stays", Bytes.of(stale.alone("leaves").orElseThrow()));
+        peer.tell("stays", Bytes.of(stale.stateOf("leaves").orElseThrow()));
         // The response shows that the catalog has been read.
-        asker.tell("stays", Bytes.of(new OfferQuestion("asker").json()));
+        requester.tell("stays", Bytes.of(new OfferRequest("asker").json()));
         responses.take();
 
         var later = new LinkedBlockingQueue<Bytes>();
@@ -131,19 +131,19 @@ class TwoMembersTest {
     }
 
     /** A member without a registry, which collects the state of its seed, and its messages. */
-    private Cluster peer(String name, int seed, BlockingQueue<Bytes> heard) {
+    private Cluster peer(String name, int seed, BlockingQueue<Bytes> received) {
         var application =
                 new ClusterApplication() {
                     @Override
                     public void merged(Bytes state, boolean joins) {
                         if (joins) {
-                            heard.add(state);
+                            received.add(state);
                         }
                     }
 
                     @Override
                     public void received(Bytes payload) {
-                        heard.add(payload);
+                        received.add(payload);
                     }
                 };
         var peer = Cluster.with(settings(name, 0, seed, 1)).application(application).start();
@@ -159,7 +159,7 @@ class TwoMembersTest {
     void catalogsOfDepartedMembersMakeRoomForOneThatArrivesBeforeItsMember() {
         var catalogs = new Catalogs();
         for (int i = 0; i <= Catalogs.CATALOGS_MAX; i++) {
-            catalogs.hearEarly(new Catalogs.Catalog("pod" + i, 7, List.of()));
+            catalogs.receiveEarly(new Catalogs.Catalog("pod" + i, 7, List.of()));
         }
         var newest = "pod" + Catalogs.CATALOGS_MAX;
 

@@ -99,7 +99,7 @@ class BombTest {
     }
 
     @Test
-    void lengthsThatAreNotThereTakeNoMemory() {
+    void falseLengthsAllocateNoMemory() {
         for (var claim :
                 new String[] {
                     "00 81 a44e6f6465 dbffffffff 62",
@@ -164,8 +164,8 @@ class BombTest {
     void aPushPullOfOneGibibyteEndsAtTheLimitOfTheStream() {
         var limits = new WireLimits(1400, MIB, 4 * MIB, 4 * MIB, MIB, 1 << 17, MIB, MIB);
         var reader = new StreamCodec(Envelope.plain(), limits, new Random(1)).requestReader();
-        var head = "06 83 a44a6f696e c2 a54e6f646573 ce0001ffff ac5573657253746174654c656e 00";
-        read(reader, Hex.bytes(head));
+        var header = "06 83 a44a6f696e c2 a54e6f646573 ce0001ffff ac5573657253746174654c656e 00";
+        read(reader, Hex.bytes(header));
         var members = new byte[64 * KIB];
         Arrays.fill(members, (byte) PackReader.NIL);
         // Each of these members has only an unknown key with a long value.
@@ -173,7 +173,7 @@ class BombTest {
         member.put(0x81);
         member.put(0xa1);
         member.put('X');
-        member.rawHead(8 * KIB);
+        member.rawHeader(8 * KIB);
         member.put(members, 0, 8 * KIB);
 
         int offered = 0;
@@ -199,15 +199,15 @@ class BombTest {
 
     /** Bytes arrive one by one where each causes another parse; the work stays bounded. */
     @Test
-    void aTrickleInsideAMapIsRefusedBeforeItCostsMuch() {
-        for (var head :
+    void aHugeMapSentByteByByteIsRefusedEarly() {
+        for (var header :
                 new String[] {
                     "09 df00010000",
                     "0d df00010000",
                     "06 83 a44a6f696e c2 a54e6f646573 01 ac5573657253746174654c656e 00 df00010000"
                 }) {
             var reader = reader();
-            var progress = read(reader, Hex.bytes(head));
+            var progress = read(reader, Hex.bytes(header));
             int offered = 0;
             while (progress instanceof StreamReader.NeedsMore && offered < MIB) {
                 progress = read(reader, Hex.bytes("a0"));

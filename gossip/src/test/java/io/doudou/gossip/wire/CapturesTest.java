@@ -57,35 +57,35 @@ class CapturesTest {
     @ParameterizedTest
     @MethodSource("streams")
     void aStreamIsReadAndSealedToTheSameBytes(Vectors capture) {
-        var asked = capture.get("request_decoded").list();
-        var question = Recorded.streamMessage(asked.getLast());
-        var asking = streams(capture, asked);
+        var requestLayers = capture.get("request_decoded").list();
+        var requestMessage = Recorded.streamMessage(requestLayers.getLast());
+        var requestCodec = streams(capture, requestLayers);
 
         var request = capture.get("request_hex").hex();
-        assertThat(read(asking.requestReader(), request)).isEqualTo(complete(question));
-        assertThat(asking.sealRequest(question)).isEqualTo(request);
+        assertThat(read(requestCodec.requestReader(), request)).isEqualTo(complete(requestMessage));
+        assertThat(requestCodec.sealRequest(requestMessage)).isEqualTo(request);
         if (!capture.get("response_hex").text().isEmpty()) {
-            var answered = capture.get("response_decoded").list();
-            var answer = Recorded.streamMessage(answered.getLast());
-            var answering = streams(capture, answered);
+            var responseLayers = capture.get("response_decoded").list();
+            var response = Recorded.streamMessage(responseLayers.getLast());
+            var responseCodec = streams(capture, responseLayers);
             var reply = capture.get("response_hex").hex();
-            assertThat(read(answering.replyReader(), reply)).isEqualTo(complete(answer));
-            assertThat(answering.sealReply(answer)).isEqualTo(reply);
+            assertThat(read(responseCodec.replyReader(), reply)).isEqualTo(complete(response));
+            assertThat(responseCodec.sealReply(response)).isEqualTo(reply);
         }
     }
 
     @ParameterizedTest
     @MethodSource("streams")
     void aStreamIsReadTheSameByteByByte(Vectors capture) {
-        var asked = capture.get("request_decoded").list();
-        var reader = streams(capture, asked).requestReader();
+        var requestLayers = capture.get("request_decoded").list();
+        var reader = streams(capture, requestLayers).requestReader();
         var progress = reader.offer(ByteBuffer.allocate(0));
         for (byte b : capture.get("request_hex").hex()) {
             assertThat(progress).isInstanceOf(StreamReader.NeedsMore.class);
             progress = read(reader, new byte[] {b});
         }
 
-        assertThat(progress).isEqualTo(complete(Recorded.streamMessage(asked.getLast())));
+        assertThat(progress).isEqualTo(complete(Recorded.streamMessage(requestLayers.getLast())));
     }
 
     /** A refused stream gets an error reply wherever memberlist sends one. */
@@ -97,13 +97,14 @@ class CapturesTest {
         read(reader, capture.get("request_hex").hex());
         var progress = reader.end();
 
-        var answered = capture.get("response_decoded").list().getLast();
-        var answer = answered.has("message") ? answered.get("message").text() : "nothing";
-        if (answer.equals("ackResp")) {
+        var responseLayers = capture.get("response_decoded").list().getLast();
+        var response =
+                responseLayers.has("message") ? responseLayers.get("message").text() : "nothing";
+        if (response.equals("ackResp")) {
             assertThat(progress).isEqualTo(complete(new Ping(7, "", Source.NONE)));
         } else {
             var why = ((StreamReader.Refused) progress).why();
-            assertThat(why.reply().isPresent()).as(why.name()).isEqualTo(answer.equals("err"));
+            assertThat(why.reply().isPresent()).as(why.name()).isEqualTo(response.equals("err"));
         }
     }
 

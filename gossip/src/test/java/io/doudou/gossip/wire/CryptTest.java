@@ -14,7 +14,7 @@ import java.util.List;
 /** Decrypts memberlist's messages, and encrypts to the same bytes with the same nonce. */
 class CryptTest {
 
-    private static final int STREAM_HEAD = 5;
+    private static final int STREAM_HEADER_BYTES = 5;
 
     static List<Vectors> datagrams() {
         return Vectors.part("encryption_datagram").list();
@@ -37,14 +37,19 @@ class CryptTest {
     @MethodSource("streams")
     void aFrameIsOpenedAndSealedToTheSameBytes(Vectors vector) {
         var frame = vector.get("hex").hex();
-        var head = Arrays.copyOf(frame, STREAM_HEAD);
-        var sealed = Arrays.copyOfRange(frame, STREAM_HEAD, frame.length);
+        var header = Arrays.copyOf(frame, STREAM_HEADER_BYTES);
+        var sealed = Arrays.copyOfRange(frame, STREAM_HEADER_BYTES, frame.length);
 
-        check(vector, vector.get("label").text(), sealed, head, Arrays.copyOfRange(sealed, 1, 13));
+        check(
+                vector,
+                vector.get("label").text(),
+                sealed,
+                header,
+                Arrays.copyOfRange(sealed, 1, 13));
     }
 
     private static void check(
-            Vectors vector, String label, byte[] sealed, byte[] head, byte[] nonce) {
+            Vectors vector, String label, byte[] sealed, byte[] header, byte[] nonce) {
         var plain = vector.get("plain").hex();
         var envelope =
                 Envelope.plain()
@@ -54,12 +59,12 @@ class CryptTest {
         int version = (int) vector.get("vsn").number();
 
         var out = new PackWriter();
-        crypt.seal(version, plain, plain.length, head, out);
+        crypt.seal(version, plain, plain.length, header, out);
         assertThat(out.toArray()).isEqualTo(sealed);
         assertThat(Crypt.sealedLength(version, plain.length)).isEqualTo(sealed.length);
 
         var opened = new byte[sealed.length];
-        assertThat(crypt.open(sealed, 0, sealed.length, head, opened)).isEqualTo(plain.length);
+        assertThat(crypt.open(sealed, 0, sealed.length, header, opened)).isEqualTo(plain.length);
         assertThat(Arrays.copyOf(opened, plain.length)).isEqualTo(plain);
     }
 }

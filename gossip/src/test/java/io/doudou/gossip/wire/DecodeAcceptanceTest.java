@@ -41,7 +41,7 @@ class DecodeAcceptanceTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void theSameWithEverythingBehindItCutOffIsNeverAnException(Vectors odd) {
+    void aTruncatedMessageNeverThrows(Vectors odd) {
         var message = message(odd);
         for (int length = 0; length < message.length; length++) {
             var opened = new Opened();

@@ -201,10 +201,10 @@ class HostileInputTest {
     @Test
     void tcpEncryptedEmptyPlaintext() {
         var envelope = keyed();
-        var head = Hex.bytes("0a 0000001d");
+        var header = Hex.bytes("0a 0000001d");
         var out = new PackWriter();
-        out.put(head);
-        new Crypt(envelope, new Random(1)).seal(1, new byte[0], 0, head, out);
+        out.put(header);
+        new Crypt(envelope, new Random(1)).seal(1, new byte[0], 0, header, out);
 
         var reader = streams(envelope).requestReader();
         assertThat(read(reader, out.toArray())).isEqualTo(new StreamReader.Refused(Refusal.EMPTY));

@@ -63,23 +63,23 @@ class KeyRingTest {
     }
 
     @Test
-    void membersHearEachOtherInEveryStepOfARotation() {
+    void membersCommunicateInEveryStepOfARotation() {
         var oneRing = KeyRing.of(OLD);
         var otherRing = KeyRing.of(OLD);
         var one = codec(oneRing);
         var other = codec(otherRing);
 
-        hear(one, other);
+        assertCanCommunicate(one, other);
         oneRing.add(NEW);
-        hear(one, other);
+        assertCanCommunicate(one, other);
         otherRing.add(NEW);
         oneRing.use(NEW);
-        hear(one, other);
+        assertCanCommunicate(one, other);
         otherRing.use(NEW);
         oneRing.remove(OLD);
-        hear(one, other);
+        assertCanCommunicate(one, other);
         otherRing.remove(OLD);
-        hear(one, other);
+        assertCanCommunicate(one, other);
         assertThat(Opened.by(codec(KeyRing.of(OLD)), one.seal(new Nack(1), Checksum.LEFT_OUT)).all)
                 .containsExactly(Refusal.KEY_DIFFERS);
     }
@@ -91,16 +91,16 @@ class KeyRingTest {
         var sends = codec(KeyRing.of(OLD), Envelope.Encryption.SENT);
         var demands = codec(KeyRing.of(OLD), Envelope.Encryption.DEMANDED);
 
-        hear(plain, understands);
-        hear(understands, sends);
-        hear(sends, demands);
+        assertCanCommunicate(plain, understands);
+        assertCanCommunicate(understands, sends);
+        assertCanCommunicate(sends, demands);
         assertThat(Opened.by(demands, plain.seal(new Nack(1), Checksum.LEFT_OUT)).all)
                 .containsExactly(Refusal.NOT_ENCRYPTED);
         assertThat(Opened.by(plain, demands.seal(new Nack(1), Checksum.LEFT_OUT)).all)
                 .containsExactly(Refusal.KEY_MISSING);
     }
 
-    private static void hear(PacketCodec one, PacketCodec other) {
+    private static void assertCanCommunicate(PacketCodec one, PacketCodec other) {
         var ping = new Ping(7, "you", Source.NONE);
         assertThat(Opened.by(other, one.seal(ping, Checksum.ADDED)).all).containsExactly(ping);
         assertThat(Opened.by(one, other.seal(ping, Checksum.ADDED)).all).containsExactly(ping);

@@ -65,7 +65,7 @@ class MessageVectorsTest {
     void theHeadOfAPushPullHasTheBytesOfMemberlist(Vectors vector) {
         var fields = vector.get("fields");
         var out = new PackWriter();
-        MessageWriter.pushPullHead(
+        MessageWriter.pushPullHeader(
                 fields.get("Join").flag(),
                 (int) fields.get("Nodes").number(),
                 (int) fields.get("UserStateLen").number(),
@@ -75,7 +75,7 @@ class MessageVectorsTest {
         for (var encoded : both(vector)) {
             var reader = new MessageReader();
             reader.in.reset(encoded, 1, encoded.length);
-            reader.pushPullHead();
+            reader.pushPullHeader();
             assertThat(reader.refusal()).isNull();
             assertThat(reader.fields.flag).isEqualTo(fields.get("Join").flag());
             assertThat(reader.fields.count).isEqualTo(fields.get("Nodes").number());
@@ -88,7 +88,7 @@ class MessageVectorsTest {
     void theHeadOfAUserMessageHasTheBytesOfMemberlist(Vectors vector) {
         var length = vector.get("fields").get("UserMsgLen").number();
         var out = new PackWriter();
-        MessageWriter.userHead((int) length, out);
+        MessageWriter.userHeader((int) length, out);
 
         assertThat(out.toArray()).isEqualTo(current(vector));
         for (var encoded : both(vector)) {

@@ -73,19 +73,19 @@ class WireChecklistTest {
     @Test
     void countsAreReadInTheFormOfOldAndOfNewMembers() {
         for (var count : new String[] {"d10000", "cc00", "cd0000", "d200000000", "00", "d000"}) {
-            var head =
+            var header =
                     "06 83 a44a6f696e c2 a54e6f646573 "
                             + count
                             + " ac5573657253746174654c656e "
                             + count;
-            assertThat(read(streams(Envelope.plain()).requestReader(), Hex.bytes(head)))
+            assertThat(read(streams(Envelope.plain()).requestReader(), Hex.bytes(header)))
                     .isEqualTo(
                             new StreamReader.Complete(new PushPull(false, List.of(), Bytes.EMPTY)));
         }
     }
 
     @Test
-    void hostsTravelOnAsTheBytesThatTheyWere() {
+    void hostBytesAreForwardedUnchanged() {
         var mapped = Host.of(Hex.bytes("00000000000000000000ffff 0a000005"));
         var alive = new Alive(1, "n", new Address(mapped, 1), Bytes.EMPTY, Versions.STANDARD);
         var packet = plain.encode(alive);
@@ -111,9 +111,9 @@ class WireChecklistTest {
             assertThat(Opened.by(plain, plain.seal(new Nack(1), checksum)).all)
                     .containsExactly(new Nack(1));
         }
-        var spoiled = plain.seal(new Nack(1), Checksum.ADDED);
-        spoiled[spoiled.length - 1]++;
-        assertThat(Opened.by(plain, spoiled).all).containsExactly(Refusal.CHECKSUM_DIFFERS);
+        var corrupted = plain.seal(new Nack(1), Checksum.ADDED);
+        corrupted[corrupted.length - 1]++;
+        assertThat(Opened.by(plain, corrupted).all).containsExactly(Refusal.CHECKSUM_DIFFERS);
     }
 
     @Test
@@ -146,18 +146,18 @@ class WireChecklistTest {
         var ping = Hex.bytes("00 82 a44e6f6465 a2fffe a55365714e6f 01");
         assertThat(Opened.by(plain, ping).all).containsExactly(Refusal.MALFORMED);
 
-        var head = "06 83 a44a6f696e c2 a54e6f646573 03 ac5573657253746174654c656e 00";
+        var header = "06 83 a44a6f696e c2 a54e6f646573 03 ac5573657253746174654c656e 00";
         var lines =
                 "81 a44e616d65 a2fffe"
                         + "82 a44e616d65 a168 a55374617465 09"
                         + "81 a44e616d65 a6 e4b896e7958c";
-        var progress = read(streams(Envelope.plain()).requestReader(), Hex.bytes(head + lines));
+        var progress = read(streams(Envelope.plain()).requestReader(), Hex.bytes(header + lines));
         var state = (PushPull) ((StreamReader.Complete) progress).message();
         assertThat(state.nodes()).extracting(NodeState::name).containsExactly("世界");
     }
 
     @Test
-    void aLabelThatIsTakenOffBeforeIsStillAuthenticated() {
+    void aStrippedLabelIsStillAuthenticated() {
         var stripped =
                 new Envelope(
                         labelled.label(),

@@ -53,7 +53,7 @@ class WireFuzzTest {
         var codecs = envelopes.stream().map(WireFuzzTest::packets).toList();
         rounds(
                 plainAndSealed("udp"),
-                (input, chance) -> codecs.forEach(codec -> openAndRepeat(codec, input)));
+                (input, random) -> codecs.forEach(codec -> openAndRepeat(codec, input)));
     }
 
     @Test
@@ -61,11 +61,11 @@ class WireFuzzTest {
         var codecs = envelopes.stream().map(WireFuzzTest::streams).toList();
         rounds(
                 plainAndSealed("tcp"),
-                (input, chance) -> {
+                (input, random) -> {
                     for (var codec : codecs) {
                         var reader =
-                                chance.nextBoolean() ? codec.requestReader() : codec.replyReader();
-                        offer(reader, input, chance);
+                                random.nextBoolean() ? codec.requestReader() : codec.replyReader();
+                        offer(reader, input, random);
                     }
                 });
     }
@@ -78,9 +78,9 @@ class WireFuzzTest {
         var crypt = new Crypt(envelope, new SplittableRandom(~SEED));
         rounds(
                 plainAndSealed("udp"),
-                (input, chance) -> {
+                (input, random) -> {
                     var out = new PackWriter();
-                    crypt.seal(chance.nextInt(2), input, input.length, new byte[0], out);
+                    crypt.seal(random.nextInt(2), input, input.length, new byte[0], out);
                     openAndRepeat(codec, out.toArray());
                 },
                 ROUNDS / 4);
@@ -105,11 +105,11 @@ class WireFuzzTest {
         }
     }
 
-    private static void offer(StreamReader reader, byte[] input, SplittableRandom chance) {
+    private static void offer(StreamReader reader, byte[] input, SplittableRandom random) {
         StreamReader.Progress progress = new StreamReader.NeedsMore();
         int position = 0;
         while (position < input.length && progress instanceof StreamReader.NeedsMore) {
-            int count = Math.min(1 + chance.nextInt(200), input.length - position);
+            int count = Math.min(1 + random.nextInt(200), input.length - position);
             progress = reader.offer(ByteBuffer.wrap(input, position, count));
             position += count;
         }
@@ -123,12 +123,12 @@ class WireFuzzTest {
     private void rounds(List<byte[]> inputs, Attempt attempt, int rounds) {
         for (int round = 0; round < rounds; round++) {
             long seed = SEED + round;
-            var chance = new SplittableRandom(seed);
-            var input = spoil(inputs, chance);
+            var random = new SplittableRandom(seed);
+            var input = mutate(inputs, random);
             long allocated = threads.getCurrentThreadAllocatedBytes();
             long nanos = threads.getCurrentThreadCpuTime();
             try {
-                attempt.on(input, chance);
+                attempt.on(input, random);
             } catch (RuntimeException | Error e) {
                 fail(replay(seed, input), e);
             }
@@ -145,28 +145,28 @@ class WireFuzzTest {
     }
 
     /** One to eight changes of the kinds that break decoders. */
-    private static byte[] spoil(List<byte[]> inputs, SplittableRandom chance) {
-        var bytes = inputs.get(chance.nextInt(inputs.size()));
-        int changes = 1 + chance.nextInt(8);
+    private static byte[] mutate(List<byte[]> inputs, SplittableRandom random) {
+        var bytes = inputs.get(random.nextInt(inputs.size()));
+        int changes = 1 + random.nextInt(8);
         for (int i = 0; i < changes; i++) {
-            bytes = change(bytes, inputs, chance);
+            bytes = change(bytes, inputs, random);
         }
         return bytes.length > PACKET_BYTES_MAX ? Arrays.copyOf(bytes, PACKET_BYTES_MAX) : bytes;
     }
 
-    private static byte[] change(byte[] bytes, List<byte[]> inputs, SplittableRandom chance) {
-        int at = chance.nextInt(bytes.length + 1);
-        int to = at + chance.nextInt(bytes.length - at + 1);
-        return switch (chance.nextInt(8)) {
-            case 0 -> flip(bytes, at, 1 << chance.nextInt(8));
-            case 1 -> set(bytes, at, chance.nextInt(256));
-            case 2 -> set(bytes, at, INTERESTING[chance.nextInt(INTERESTING.length)]);
+    private static byte[] change(byte[] bytes, List<byte[]> inputs, SplittableRandom random) {
+        int at = random.nextInt(bytes.length + 1);
+        int to = at + random.nextInt(bytes.length - at + 1);
+        return switch (random.nextInt(8)) {
+            case 0 -> flip(bytes, at, 1 << random.nextInt(8));
+            case 1 -> set(bytes, at, random.nextInt(256));
+            case 2 -> set(bytes, at, INTERESTING[random.nextInt(INTERESTING.length)]);
             case 3 -> Arrays.copyOf(bytes, at);
             case 4 -> join(bytes, at, bytes, at, to);
             case 5 -> join(Arrays.copyOf(bytes, to), at, bytes, to, bytes.length);
             case 6 -> {
-                var other = inputs.get(chance.nextInt(inputs.size()));
-                yield join(bytes, at, other, chance.nextInt(other.length + 1), other.length);
+                var other = inputs.get(random.nextInt(inputs.size()));
+                yield join(bytes, at, other, random.nextInt(other.length + 1), other.length);
             }
             default -> set(set(bytes, at, 0xff), at + 1, 0xff);
         };
@@ -216,6 +216,6 @@ class WireFuzzTest {
 
     /** An action on a mutated input. */
     private interface Attempt {
-        void on(byte[] input, SplittableRandom chance);
+        void on(byte[] input, SplittableRandom random);
     }
 }

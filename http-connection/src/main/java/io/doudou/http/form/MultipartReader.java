@@ -23,7 +23,7 @@ final class MultipartReader {
     static final int BUFFER_BYTES = 16 << 10;
 
     /** Bytes of the header lines of one part. */
-    static final int HEAD_BYTES_MAX = 8 << 10;
+    static final int HEADER_BYTES_MAX = 8 << 10;
 
     private static final int EPILOGUE_BYTES_MAX = 64 << 10;
 
@@ -35,7 +35,7 @@ final class MultipartReader {
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int from;
     private int end;
-    private boolean within = true;
+    private boolean inPart = true;
 
     /**
      * @param boundary from the content type; each part begins with it
@@ -64,8 +64,8 @@ final class MultipartReader {
     }
 
     /** Goes to the next part, dropping what is left of the one before; null at the end. */
-    @Nullable PartHead next() throws IOException {
-        while (within) {
+    @Nullable PartHeaders next() throws IOException {
+        while (inPart) {
             from += available();
         }
         from += delimiter.length;
@@ -77,8 +77,8 @@ final class MultipartReader {
         if (!line().isBlank()) {
             throw malformed("A boundary must stand alone on its line.");
         }
-        within = true;
-        return head();
+        inPart = true;
+        return readHeaders();
     }
 
     /** Receives the content of a part in chunks. */
@@ -90,7 +90,7 @@ final class MultipartReader {
 
     /** Reads the part's content to its end. */
     void read(Sink sink) throws IOException {
-        while (within) {
+        while (inPart) {
             var count = available();
             if (count > 0) {
                 sink.add(buffer, from, count);
@@ -103,7 +103,7 @@ final class MultipartReader {
     private int available() throws IOException {
         var found = find();
         if (found == from) {
-            within = false;
+            inPart = false;
             return 0;
         }
         if (found > from) {
@@ -137,24 +137,24 @@ final class MultipartReader {
         return skips;
     }
 
-    private PartHead head() throws IOException {
-        var head = new PartHead();
-        var left = HEAD_BYTES_MAX;
+    private PartHeaders readHeaders() throws IOException {
+        var headers = new PartHeaders();
+        var left = HEADER_BYTES_MAX;
         for (var line = line(); !line.isEmpty(); line = line()) {
             left -= line.length();
             if (left < 0) {
                 throw new Fault(
                         431, "multipart.head-too-large", "The headers of a part are too large.");
             }
-            head.line(line);
+            headers.line(line);
         }
-        return head;
+        return headers;
     }
 
     private String line() throws IOException {
         var at = from;
         while (true) {
-            if (at - from > HEAD_BYTES_MAX) {
+            if (at - from > HEADER_BYTES_MAX) {
                 throw new Fault(
                         431, "multipart.head-too-large", "The headers of a part are too large.");
             }

@@ -36,7 +36,7 @@ public final class UploadForm extends FilterInputStream {
     private final List<File> files = new ArrayList<>();
     private boolean parsed;
     private int memoryLeft;
-    private long taken;
+    private long reserved;
 
     private record Text(String name, String value) {}
 
@@ -81,7 +81,7 @@ public final class UploadForm extends FilterInputStream {
             return;
         }
         parsed = true;
-        take(MultipartReader.BUFFER_BYTES);
+        reserve(MultipartReader.BUFFER_BYTES);
         try {
             if (contentType == null && in.read() < 0) {
                 return; // A request without a body has no parts, and all of them may be optional.
@@ -97,15 +97,18 @@ public final class UploadForm extends FilterInputStream {
     }
 
     private void readParts(MultipartReader parts) throws IOException {
-        for (var head = parts.next(); head != null; head = parts.next()) {
+        for (var headers = parts.next(); headers != null; headers = parts.next()) {
             if (texts.size() + files.size() == limits.partsMax()) {
                 throw new Fault(413, "multipart.too-many", "There are too many parts.");
             }
-            var fileName = head.fileName();
+            var fileName = headers.fileName();
             if (fileName == null) {
-                texts.add(new Text(head.name(), text(parts)));
+                texts.add(new Text(headers.name(), text(parts)));
             } else {
-                file(head.name(), new Spool(fileName, head.contentType(), limits.folder()), parts);
+                file(
+                        headers.name(),
+                        new Spool(fileName, headers.contentType(), limits.folder()),
+                        parts);
             }
         }
     }
@@ -159,7 +162,7 @@ public final class UploadForm extends FilterInputStream {
         try {
             var before = spool.keptBytes();
             step.run();
-            giveBack(before - spool.keptBytes());
+            release(before - spool.keptBytes());
         } catch (IOException failure) {
             LOG.log(
                     Level.ERROR,
@@ -182,20 +185,20 @@ public final class UploadForm extends FilterInputStream {
         if (count > memoryLeft) {
             return false;
         }
-        take(count);
+        reserve(count);
         memoryLeft -= count;
         return true;
     }
 
-    private void take(int count) {
+    private void reserve(int count) {
         limits.budget().take(count);
-        taken += count;
+        reserved += count;
     }
 
-    private void giveBack(int count) {
+    private void release(int count) {
         if (count > 0) {
             limits.budget().giveBack(count);
-            taken -= count;
+            reserved -= count;
             memoryLeft += count;
         }
     }
@@ -204,8 +207,8 @@ public final class UploadForm extends FilterInputStream {
     @Override
     public void close() throws IOException {
         files.forEach(file -> file.upload.delete());
-        limits.budget().giveBack(taken);
-        taken = 0;
+        limits.budget().giveBack(reserved);
+        reserved = 0;
         in.close();
     }
 }

@@ -2,7 +2,7 @@
  * Request bodies other than JSON: multipart uploads, parsed as they arrive with texts in memory and
  * large files on disk, urlencoded forms and XML. Also objects in query parameters.
  *
- * <p>Sees {@code http.memory}, from whose budget the texts and small files are taken, and {@code
+ * <p>Uses {@code http.memory}, from whose budget the texts and small files are taken, and {@code
  * http.text}. Begin with {@link io.doudou.http.form.UploadForm}.
  */
 @NullMarked

@@ -17,19 +17,24 @@ public final class BodyCollector {
     private final MemoryBudget budget;
     private byte[] bytes;
     private int length;
-    private long taken;
+    private long reserved;
 
     /**
-     * @param announced length that the client gave, or {@link RequestHead#UNKNOWN}; at most 64 KB
-     *     of it are allocated in advance, because the bytes may never come
+     * @param contentLength length that the client gave, or {@link RequestHead#UNKNOWN}; at most 64
+     *     KB of it are allocated in advance, because the bytes may never come
      * @throws Fault 413 when the length that was given is above the limit, 503 when there is too
      *     little memory
      */
-    public BodyCollector(long announced, long bytesMax, MemoryBudget budget) {
+    public BodyCollector(long contentLength, long bytesMax, MemoryBudget budget) {
         this.bytesMax = bytesMax;
         this.budget = budget;
-        checkLength(announced);
-        bytes = new byte[take(announced < 0 ? 1024 : (int) Math.min(announced, START_BYTES_MAX))];
+        checkLength(contentLength);
+        bytes =
+                new byte
+                        [reserve(
+                                contentLength < 0
+                                        ? 1024
+                                        : (int) Math.min(contentLength, START_BYTES_MAX))];
     }
 
     /**
@@ -53,14 +58,14 @@ public final class BodyCollector {
 
     /** Whether no memory was reserved from the budget. */
     public boolean isSmall() {
-        return taken == 0;
+        return reserved == 0;
     }
 
     /** Gives the memory back to the budget; a second call does nothing. */
     public void release() {
-        if (taken > 0) {
-            budget.giveBack(taken);
-            taken = 0;
+        if (reserved > 0) {
+            budget.giveBack(reserved);
+            reserved = 0;
         }
     }
 
@@ -78,13 +83,13 @@ public final class BodyCollector {
 
     private void grow(int needed) {
         var size = (int) Math.min(Math.max(2L * bytes.length, needed), bytesMax);
-        bytes = Arrays.copyOf(bytes, take(size));
+        bytes = Arrays.copyOf(bytes, reserve(size));
     }
 
-    private int take(int size) {
+    private int reserve(int size) {
         if (size > MemoryBudget.SMALL_BYTES) {
-            budget.take(size - taken);
-            taken = size;
+            budget.take(size - reserved);
+            reserved = size;
         }
         return size;
     }

@@ -1,7 +1,7 @@
 package io.doudou.http.inbound;
 
 import io.doudou.http.loop.Waiting;
-import io.doudou.http.memory.Keeper;
+import io.doudou.http.memory.BudgetedBody;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.wire.PieceInput;
 import io.netty.buffer.ByteBuf;
@@ -17,7 +17,7 @@ import java.util.ArrayDeque;
  * reading the connection while {@link #isFull}, until the handler resumes it. One lock guards the
  * queue; no thread blocks while holding it.
  */
-public final class BodyPipe extends PieceInput implements Keeper {
+public final class BodyPipe extends PieceInput implements BudgetedBody {
 
     /** The bytes queued before back-pressure slows the client. */
     static final int BYTES_MAX = 128 << 10;
@@ -104,33 +104,33 @@ public final class BodyPipe extends PieceInput implements Keeper {
     private void drop() {
         queue.clear();
         setQueued(0);
-        heldLine.settle(0);
+        heldLine.adjust(0);
     }
 
     /** Reserves memory for the line that begins or continues in a chunk. */
-    private void holdLine(byte[] piece) {
-        var end = piece.length - 1;
-        while (end >= 0 && piece[end] != '\n') {
+    private void holdLine(byte[] chunk) {
+        var end = chunk.length - 1;
+        while (end >= 0 && chunk[end] != '\n') {
             end--;
         }
-        lineBytes = (end < 0 ? lineBytes : 0) + piece.length - 1 - end;
+        lineBytes = (end < 0 ? lineBytes : 0) + chunk.length - 1 - end;
         if (!heldLine.tryHold(lineBytes)) {
             throw MemoryBudget.exhausted();
         }
-        heldLine.settle(lineBytes);
+        heldLine.adjust(lineBytes);
     }
 
     @Override
-    public synchronized void keep(int bytes) {
+    public synchronized void setBuffered(int bytes) {
         if (!closed && !heldLine.tryHold(bytes)) {
             throw MemoryBudget.exhausted();
         }
-        heldLine.settle(closed ? 0 : bytes);
+        heldLine.adjust(closed ? 0 : bytes);
     }
 
     private void setQueued(long bytes) {
         queued = bytes;
-        hasSpare = held.settle(bytes);
+        hasSpare = held.adjust(bytes);
     }
 
     /** Whether the handler has stopped reading. */
@@ -152,7 +152,7 @@ public final class BodyPipe extends PieceInput implements Keeper {
     @Override
     protected byte @Nullable [] next() throws IOException {
         await();
-        byte[] piece;
+        byte[] chunk;
         boolean wasFull;
         synchronized (this) {
             if (failure != null) {
@@ -162,29 +162,29 @@ public final class BodyPipe extends PieceInput implements Keeper {
                 return null;
             }
             wasFull = isFull();
-            piece = queue.remove();
-            setQueued(queued - piece.length);
+            chunk = queue.remove();
+            setQueued(queued - chunk.length);
             if (isLines) {
-                holdLine(piece);
+                holdLine(chunk);
             }
             wasFull &= !isFull();
         }
         if (wasFull) {
             resume.run();
         }
-        return piece;
+        return chunk;
     }
 
     private void await() throws IOException {
         try {
-            reader.until(this::isToRead);
+            reader.until(this::isReadable);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a request body arrives");
         }
     }
 
-    private synchronized boolean isToRead() {
+    private synchronized boolean isReadable() {
         return !queue.isEmpty() || ended || closed || failure != null;
     }
 }

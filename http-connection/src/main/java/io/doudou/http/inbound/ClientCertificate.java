@@ -21,8 +21,8 @@ public final class ClientCertificate {
             return null;
         }
         try {
-            var shown = tls.engine().getSession().getPeerCertificates();
-            return shown.length > 0 && shown[0] instanceof X509Certificate first ? first : null;
+            var chain = tls.engine().getSession().getPeerCertificates();
+            return chain.length > 0 && chain[0] instanceof X509Certificate first ? first : null;
         } catch (SSLPeerUnverifiedException none) {
             return null;
         }

@@ -4,8 +4,8 @@ import static io.doudou.http.wire.HeaderLines.malformed;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.wire.BodyDecoder;
 import io.doudou.http.wire.HeaderLines;
 
@@ -18,7 +18,7 @@ public final class HeadParser {
     private static final int VERSION_BYTES = "HTTP/1.1".length();
     private static final byte[] VERSION = "HTTP/".getBytes(StandardCharsets.US_ASCII);
 
-    private final HeaderList fields;
+    private final HeaderList headers;
     private final HeaderLines lines;
     private String method = "";
     private String target = "";
@@ -27,11 +27,11 @@ public final class HeadParser {
     private boolean expectsContinue;
 
     /**
-     * @param fields empty; gets the headers
+     * @param headers empty; gets the headers
      */
-    HeadParser(HeaderList fields, HttpLimits limits) {
-        this.fields = fields;
-        this.lines = new HeaderLines(fields, limits.headerCountMax());
+    HeadParser(HeaderList headers, HttpLimits limits) {
+        this.headers = headers;
+        this.lines = new HeaderLines(headers, limits.headerCountMax());
     }
 
     /** {@code GET /user?id=7 HTTP/1.1}. */
@@ -66,10 +66,10 @@ public final class HeadParser {
         return new RequestHead(
                 method,
                 target,
-                fields,
+                headers,
                 lines.isChunked() ? RequestHead.UNKNOWN : lines.length(),
                 isHttp10,
-                !lines.saysClose() && (!isHttp10 || lines.saysKeepAlive()),
+                !lines.hasConnectionClose() && (!isHttp10 || lines.hasKeepAlive()),
                 expectsContinue && !isHttp10,
                 false);
     }
@@ -82,7 +82,7 @@ public final class HeadParser {
             return "POST";
         }
         for (int i = 0; i < end; i++) {
-            if (!FieldText.isToken(line[i])) {
+            if (!HeaderSyntax.isToken(line[i])) {
                 throw malformed("The method is not a valid token.");
             }
         }
@@ -135,12 +135,12 @@ public final class HeadParser {
         isHttp10 = line[length - 1] == '0';
     }
 
-    @SuppressWarnings("ReferenceEquality") // FieldNames interns known names.
+    @SuppressWarnings("ReferenceEquality") // HeaderNames interns known names.
     private void note(String name) {
-        if (name == FieldNames.HOST) {
+        if (name == HeaderNames.HOST) {
             hosts++;
             checkHost(lines.lastValue());
-        } else if (name == FieldNames.EXPECT) {
+        } else if (name == HeaderNames.EXPECT) {
             expect(lines.lastValue());
         }
     }

@@ -10,7 +10,7 @@ import io.doudou.http.memory.MemoryBudget;
 public final class HeldBytes {
 
     private final MemoryBudget budget;
-    private long taken;
+    private long reserved;
 
     public HeldBytes(MemoryBudget budget) {
         this.budget = budget;
@@ -18,11 +18,11 @@ public final class HeldBytes {
 
     /** Grows the reservation to this total; false if the budget has too little left. */
     public boolean tryHold(long bytes) {
-        var more = large(bytes) - taken;
+        var more = large(bytes) - reserved;
         if (more > 0 && !budget.tryTake(more)) {
             return false;
         }
-        taken += Math.max(0, more);
+        reserved += Math.max(0, more);
         return true;
     }
 
@@ -31,9 +31,9 @@ public final class HeldBytes {
      *
      * @return false if it grew without spare memory; the bytes are counted nevertheless
      */
-    public boolean settle(long bytes) {
-        var more = large(bytes) - taken;
-        taken += more;
+    public boolean adjust(long bytes) {
+        var more = large(bytes) - reserved;
+        reserved += more;
         if (more < 0) {
             budget.giveBack(-more);
         } else if (more > 0 && !budget.tryTakeSpare(more)) {
@@ -44,8 +44,8 @@ public final class HeldBytes {
     }
 
     /** Whether any memory is reserved. */
-    public boolean isAny() {
-        return taken > 0;
+    public boolean holdsAny() {
+        return reserved > 0;
     }
 
     private static long large(long bytes) {

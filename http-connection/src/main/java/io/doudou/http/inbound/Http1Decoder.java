@@ -34,7 +34,7 @@ public final class Http1Decoder {
     }
 
     private final HttpLimits limits;
-    private final Supplier<? extends HeaderList> fields;
+    private final Supplier<? extends HeaderList> headerLists;
     private final LineReader line = new LineReader();
     private final BodyDecoder body;
     private HeadParser parser;
@@ -43,14 +43,14 @@ public final class Http1Decoder {
     private int headBytes;
 
     /**
-     * @param fields makes an empty list for the headers of each request
+     * @param headerLists makes an empty list for the headers of each request
      */
-    public Http1Decoder(HttpLimits limits, Supplier<? extends HeaderList> fields) {
+    public Http1Decoder(HttpLimits limits, Supplier<? extends HeaderList> headerLists) {
         this.limits = limits;
-        this.fields = fields;
-        this.parser = new HeadParser(fields.get(), limits);
+        this.headerLists = headerLists;
+        this.parser = new HeadParser(headerLists.get(), limits);
         this.body = new BodyDecoder(line, limits.headerBytesMax());
-        line.allow(limits.uriBytesMax());
+        line.setLimit(limits.uriBytesMax());
     }
 
     /**
@@ -96,8 +96,8 @@ public final class Http1Decoder {
     /** How many bytes of the current head have arrived. */
     public int headBytes() {
         return switch (state) {
-            case REQUEST_LINE -> limits.uriBytesMax() - line.room();
-            case HEADER_LINE -> lineBytes + limits.headerBytesMax() - line.room();
+            case REQUEST_LINE -> limits.uriBytesMax() - line.remaining();
+            case HEADER_LINE -> lineBytes + limits.headerBytesMax() - line.remaining();
             case BODY -> headBytes;
         };
     }
@@ -119,8 +119,8 @@ public final class Http1Decoder {
             parser.requestLine(line.bytes(), line.length());
             lineBytes = headBytes();
             state = State.HEADER_LINE;
-            line.allow(limits.headerBytesMax());
-        } else if (line.room() < limits.uriBytesMax() - 2) {
+            line.setLimit(limits.headerBytesMax());
+        } else if (line.remaining() < limits.uriBytesMax() - 2) {
             throw new Fault(400, "request.malformed", "A request must begin with a request line.");
         }
         line.clear();
@@ -148,8 +148,8 @@ public final class Http1Decoder {
 
     private void reset() {
         line.shrink();
-        line.allow(limits.uriBytesMax());
-        parser = new HeadParser(fields.get(), limits);
+        line.setLimit(limits.uriBytesMax());
+        parser = new HeadParser(headerLists.get(), limits);
         state = State.REQUEST_LINE;
     }
 

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 public final class Http2Memory {
 
     /** Unsent bytes above this count. Bodies go in smaller chunks, but protocol messages do not. */
-    private static final int PIECE_BYTES_MAX = 128 << 10;
+    private static final int CHUNK_BYTES_MAX = 128 << 10;
 
     private final MemoryBudget budget;
     private final HeldBytes held;
@@ -37,16 +37,16 @@ public final class Http2Memory {
     }
 
     /** Adjusts the reservation to the unsent bytes of the response. */
-    public void settle(long unsentBytes) {
-        if (held.isAny() || unsentBytes > PIECE_BYTES_MAX) {
-            held.settle(headBytes + unsentBytes);
+    public void adjust(long unsentBytes) {
+        if (held.holdsAny() || unsentBytes > CHUNK_BYTES_MAX) {
+            held.adjust(headBytes + unsentBytes);
         }
     }
 
     /** Releases the memory when the stream is closed. */
     public void release() {
         headBytes = 0;
-        held.settle(0);
+        held.adjust(0);
         if (isOpen) {
             budget.giveBack(MemoryBudget.SMALL_BYTES);
         }

@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 public final class LoopClock {
 
     private final Ticker ticker;
-    private final LongConsumer reminders;
+    private final LongConsumer scheduler;
 
     // Read by the threads of handlers, too.
     private volatile byte[] dateLine = new byte[0];
@@ -19,11 +19,11 @@ public final class LoopClock {
     private long dateSecond = -1;
 
     /**
-     * @param reminders schedules a check of all connections of the loop
+     * @param scheduler schedules a check of all connections of the loop
      */
-    public LoopClock(Ticker ticker, LongConsumer reminders) {
+    public LoopClock(Ticker ticker, LongConsumer scheduler) {
         this.ticker = ticker;
-        this.reminders = reminders;
+        this.scheduler = scheduler;
         tick();
     }
 
@@ -48,8 +48,8 @@ public final class LoopClock {
      * Schedules a timeout check of all connections at {@code nanos} or a few milliseconds later. A
      * pending timeout calls this again at each check.
      */
-    public void remind(long nanos) {
-        reminders.accept(nanos);
+    public void scheduleCheck(long nanos) {
+        scheduler.accept(nanos);
     }
 
     /** The {@code Date} header line (RFC 9110, 6.6.1). */

@@ -75,19 +75,19 @@ public final class PemFiles {
     }
 
     /** Whether a private key and a public key form a pair. */
-    public static boolean belong(PrivateKey secret, PublicKey open)
+    public static boolean isKeyPair(PrivateKey privateKey, PublicKey publicKey)
             throws GeneralSecurityException {
         var signature =
                 Signature.getInstance(
-                        switch (secret.getAlgorithm()) {
+                        switch (privateKey.getAlgorithm()) {
                             case "RSA" -> "SHA256withRSA";
                             case "EC" -> "SHA256withECDSA";
-                            default -> secret.getAlgorithm();
+                            default -> privateKey.getAlgorithm();
                         });
-        signature.initSign(secret);
+        signature.initSign(privateKey);
         var proof = signature.sign();
         try {
-            signature.initVerify(open);
+            signature.initVerify(publicKey);
             return signature.verify(proof);
         } catch (InvalidKeyException | SignatureException ofAnotherKind) {
             return false;

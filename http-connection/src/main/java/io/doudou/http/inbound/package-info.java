@@ -3,7 +3,7 @@
  * the other parts of a server connection that need no public HTTP type: its clock, its PEM files,
  * and the detection of clients that have stopped reading.
  *
- * <p>Nearly everything is confined to the event loop of its connection. Sees {@code http.loop},
+ * <p>Nearly everything is confined to the event loop of its connection. Uses {@code http.loop},
  * {@code http.memory}, {@code http.text} and {@code http.wire}. Begin with {@link
  * io.doudou.http.inbound.Http1Decoder}, then {@code BodyPipe}.
  */

@@ -47,7 +47,7 @@ public enum ItemFormat {
     public static final String LINES_TYPE = "application/x-ndjson";
 
     /** The media type that clients accept when they understand a fault in the last line. */
-    public static final String TELLING_TYPE = TELLING_LINES.type;
+    public static final String FAULT_LINE_TYPE = TELLING_LINES.type;
 
     private static final byte[] NOTHING = {};
 
@@ -103,7 +103,7 @@ public enum ItemFormat {
     }
 
     /** Bytes that keep an idle stream alive between two items; empty when the format has none. */
-    public byte[] idleSign() {
+    public byte[] keepAliveBytes() {
         return ascii(idle);
     }
 

@@ -55,7 +55,7 @@ public final class ItemSource<T> implements Source<T> {
 
     @Override
     public @Nullable T next() {
-        refuseClosed();
+        requireOpen();
         if (failure != null) {
             throw failure;
         }
@@ -65,13 +65,13 @@ public final class ItemSource<T> implements Source<T> {
         try {
             return read();
         } catch (RuntimeException broken) {
-            refuseClosed();
+            requireOpen();
             failure = broken;
             throw broken;
         }
     }
 
-    private void refuseClosed() {
+    private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("the source is closed");
         }
@@ -79,7 +79,7 @@ public final class ItemSource<T> implements Source<T> {
 
     private @Nullable T read() {
         var line = line();
-        refuseClosed();
+        requireOpen();
         if (line == null) {
             ended = true;
             return null;

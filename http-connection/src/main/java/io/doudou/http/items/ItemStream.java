@@ -24,7 +24,7 @@ public final class ItemStream extends PieceInput {
 
     private final Source<byte[]> items;
     private final ItemFormat format;
-    private final UnaryOperator<byte[]> form;
+    private final UnaryOperator<byte[]> encoder;
     private final CallScope scope;
     private final Function<Throwable, byte[]> problems;
     private boolean ended;
@@ -40,19 +40,19 @@ public final class ItemStream extends PieceInput {
                 items.ahead(AHEAD_MAX),
                 format,
                 format::item,
-                lasting(CallScope.current()),
+                withoutDeadline(CallScope.current()),
                 failure -> new byte[0]);
     }
 
     private ItemStream(
             Source<byte[]> items,
             ItemFormat format,
-            UnaryOperator<byte[]> form,
+            UnaryOperator<byte[]> encoder,
             CallScope scope,
             Function<Throwable, byte[]> problems) {
         this.items = items;
         this.format = format;
-        this.form = form;
+        this.encoder = encoder;
         this.scope = scope;
         this.problems = problems;
     }
@@ -62,8 +62,8 @@ public final class ItemStream extends PieceInput {
      *
      * @param documents makes a problem document of a failure
      */
-    public ItemStream explained(Function<Throwable, byte[]> documents) {
-        return new ItemStream(items, format, form, scope, documents);
+    public ItemStream withProblems(Function<Throwable, byte[]> documents) {
+        return new ItemStream(items, format, encoder, scope, documents);
     }
 
     /**
@@ -71,20 +71,20 @@ public final class ItemStream extends PieceInput {
      *
      * @param other converts the JSON of an item to its bytes in the body
      */
-    public ItemStream formed(UnaryOperator<byte[]> other) {
+    public ItemStream withEncoder(UnaryOperator<byte[]> other) {
         return new ItemStream(items, format, other, scope, problems);
     }
 
     /** Returns a stream that also reports its failure to a callback. */
-    public ItemStream telling(Consumer<Throwable> failures) {
-        return explained(
+    public ItemStream onFailure(Consumer<Throwable> failures) {
+        return withProblems(
                 failure -> {
                     failures.accept(failure);
                     return problems.apply(failure);
                 });
     }
 
-    private static CallScope lasting(CallScope scope) {
+    private static CallScope withoutDeadline(CallScope scope) {
         return new CallScope(
                 scope.requestId(),
                 OptionalLong.empty(),
@@ -105,7 +105,7 @@ public final class ItemStream extends PieceInput {
         try {
             byte @Nullable [] item = scope.call(items::next);
             ended = item == null;
-            return item == null ? format.end() : form.apply(item);
+            return item == null ? format.end() : encoder.apply(item);
         } catch (RuntimeException | Error failure) {
             ended = true;
             return failed(failure);

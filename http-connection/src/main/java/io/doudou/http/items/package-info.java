@@ -2,7 +2,7 @@
  * Streams of values as HTTP bodies: writes the items of a {@link io.doudou.stream.Source} to a
  * body, and reads them back.
  *
- * <p>Knows nothing of connections. Sees the codecs of {@code core}, {@code http.text} and {@code
+ * <p>Knows nothing of connections. Uses the codecs of {@code core}, {@code http.text} and {@code
  * http.wire}. Begin with {@link io.doudou.http.items.ItemFormat}, which says what the bytes look
  * like.
  */

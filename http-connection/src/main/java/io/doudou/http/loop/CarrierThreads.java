@@ -68,8 +68,8 @@ final class CarrierThreads {
     }
 
     /** Allows fewer carrier threads again, after some calls without a waiting virtual thread. */
-    void calm() {
-        parallelism.calm(scheduler.running());
+    void onQuietCheck() {
+        parallelism.onQuietCheck(scheduler.running());
         if (scheduler.parallelism() != parallelism.current()) {
             scheduler.setParallelism(parallelism.current());
         }
@@ -78,7 +78,7 @@ final class CarrierThreads {
     /**
      * Whether a handler that has run for long computes, or blocks in native code.
      *
-     * @see ProcessorUse#isReal
+     * @see ProcessorUse#isComputing
      */
     boolean isComputing(Thread handler) {
         return scheduler.isComputing(handler);

@@ -79,8 +79,8 @@ public final class Engine implements AutoCloseable {
     }
 
     private static Engine start(Sockets.Kind kind, int loopCount) {
-        leaveOut("io.netty.jfr.enabled", "false");
-        leaveOut("io.netty.leakDetection.level", "disabled");
+        disableUnlessSet("io.netty.jfr.enabled", "false");
+        disableUnlessSet("io.netty.leakDetection.level", "disabled");
         return new Engine(Sockets.of(kind), loopCount);
     }
 
@@ -90,7 +90,7 @@ public final class Engine implements AutoCloseable {
      * port. Leak detection records the use of one buffer in a hundred, which costs each request
      * some percent.
      */
-    private static void leaveOut(String property, String off) {
+    private static void disableUnlessSet(String property, String off) {
         if (System.getProperty(property) == null) {
             System.setProperty(property, off);
         }

@@ -11,10 +11,10 @@ public interface HandlerEnd {
      * Whether to notify the loop when the thread ends. False saves waking the loop, whose code must
      * then call {@link RunningHandler#end} soon. Called on the handler's thread.
      */
-    default boolean isUrgent() {
+    default boolean shouldWakeLoop() {
         return true;
     }
 
     /** Called on the loop before the thread starts, if it does not run on the loop itself. */
-    default void of(RunningHandler handler) {}
+    default void beforeStart(RunningHandler handler) {}
 }

@@ -101,7 +101,7 @@ public final class HandlerThreads {
      *     threads that the server may have; nothing was done
      */
     public Thread run(RoutePace pace, Executor loop, Runnable task, HandlerEnd end) {
-        return onLoop && isWelcome(pace)
+        return onLoop && mayRunOnLoop(pace)
                 ? LoopThread.start(lane(loop), pace, ticker, task, end)
                 : running(loop).start(pace, task, end);
     }
@@ -119,10 +119,10 @@ public final class HandlerThreads {
         return known != null ? known : lanes.computeIfAbsent(loop, watch::lane);
     }
 
-    private boolean isWelcome(RoutePace pace) {
-        if (pace.isAway()) {
-            pace.askToReturn(ticker.nanos());
+    private boolean mayRunOnLoop(RoutePace pace) {
+        if (pace.isOffloaded()) {
+            pace.endOffloadIfDue(ticker.nanos());
         }
-        return !pace.isAway();
+        return !pace.isOffloaded();
     }
 }

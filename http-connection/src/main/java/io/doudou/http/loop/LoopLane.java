@@ -20,7 +20,7 @@ final class LoopLane implements Runnable {
     private final LoopWatch watch;
     private final Queue<LoopThread> waiting = new ConcurrentLinkedQueue<>();
 
-    private final Queue<Runnable> behind = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
     // Written by the loop.
     private volatile @Nullable LoopThread mounted;
@@ -60,7 +60,7 @@ final class LoopLane implements Runnable {
     /** The thread has blocked or ended; runs the tasks that were queued behind it. */
     void unmounted() {
         mounted = null;
-        for (var next = behind.poll(); next != null; next = behind.poll()) {
+        for (var next = deferred.poll(); next != null; next = deferred.poll()) {
             run(next);
         }
     }
@@ -78,13 +78,13 @@ final class LoopLane implements Runnable {
      *
      * @return false when the loop does not run the thread; then nothing was done
      */
-    boolean runBehind(LoopThread thread, Runnable task) {
+    boolean runDeferred(LoopThread thread, Runnable task) {
         if (mounted != thread) {
             return false;
         }
-        behind.add(task);
+        deferred.add(task);
         // A thread that was moved to the pool may still see its loop for a moment.
-        return mounted == thread || !behind.remove(task);
+        return mounted == thread || !deferred.remove(task);
     }
 
     /** One turn of the loop: there are as many turns as threads were added. */
@@ -104,13 +104,13 @@ final class LoopLane implements Runnable {
      *
      * @return whether there was any activity lately
      */
-    boolean look() {
+    boolean check() {
         var turnsNow = turns;
         var waits = !waiting.isEmpty();
         var moved = turnsNow != turnsSeen;
         if (waits && waitedBefore && !moved) {
             for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-                next.goElsewhere();
+                next.moveToPool();
             }
         }
         turnsSeen = turnsNow;

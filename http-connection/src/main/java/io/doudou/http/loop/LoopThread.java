@@ -52,10 +52,10 @@ public final class LoopThread implements Executor, Runnable {
      *
      * @return false when the current thread runs elsewhere; then nothing was done
      */
-    public static boolean runBehind(Executor loop, Runnable task) {
+    public static boolean runDeferred(Executor loop, Runnable task) {
         return CURRENT.isBound()
                 && CURRENT.get().lane.loop() == loop
-                && CURRENT.get().lane.runBehind(CURRENT.get(), task);
+                && CURRENT.get().lane.runDeferred(CURRENT.get(), task);
     }
 
     /** Whether this JDK lets event loops run virtual threads. */
@@ -112,16 +112,16 @@ public final class LoopThread implements Executor, Runnable {
         continuation.run();
         lane.unmounted();
         var end = ticker.nanos();
-        pace.held(end - begin, end);
+        pace.recordRun(end - begin, end);
         endIfDone();
     }
 
     /** Continues the thread in the JDK's pool, because its loop is stalled. */
-    void goElsewhere() {
-        jdk().pool().execute(this::runElsewhere);
+    void moveToPool() {
+        jdk().pool().execute(this::runInPool);
     }
 
-    private void runElsewhere() {
+    private void runInPool() {
         if (continuation == null) {
             throw new IllegalStateException("run before execute");
         }

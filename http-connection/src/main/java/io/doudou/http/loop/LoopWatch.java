@@ -31,9 +31,9 @@ final class LoopWatch implements Runnable {
      */
 
     /** The time between two checks. A thread waits twice as long at most for a stalled loop. */
-    static final Duration PAUSE = Duration.ofMillis(20);
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
-    private static final int QUIET_LOOKS_MAX = 50;
+    private static final int QUIET_CHECKS_MAX = 50;
 
     private final Ticker ticker;
     private final Set<LoopLane> lanes = ConcurrentHashMap.newKeySet();
@@ -61,27 +61,27 @@ final class LoopWatch implements Runnable {
     @Override
     public void run() {
         try {
-            for (int quiet = 0; quiet < QUIET_LOOKS_MAX; quiet++) {
-                ticker.sleep(PAUSE);
-                if (look()) {
+            for (int quiet = 0; quiet < QUIET_CHECKS_MAX; quiet++) {
+                ticker.sleep(CHECK_INTERVAL);
+                if (check()) {
                     quiet = 0;
                 }
             }
-        } catch (InterruptedException nobodyDoes) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
             watching.set(false);
         }
         // A thread may have been added since the last check.
-        if (look()) {
+        if (check()) {
             wake();
         }
     }
 
-    private boolean look() {
+    private boolean check() {
         var busy = false;
         for (var lane : lanes) {
-            busy |= lane.look();
+            busy |= lane.check();
         }
         return busy;
     }

@@ -13,20 +13,20 @@ final class Parallelism {
     private static final int MAX_AT_LEAST = 256;
 
     /** Checks without a delayed thread before the number falls: from a second to a minute. */
-    static final int CALM_LOOKS_MIN = 50;
+    static final int QUIET_CHECKS_MIN = 50;
 
-    static final int CALM_LOOKS_MAX = 3000;
+    static final int QUIET_CHECKS_MAX = 3000;
 
     private final int normal;
     private final int max;
     private int current;
-    private int calmLooks;
-    private int calmLooksWanted = CALM_LOOKS_MIN;
+    private int quietChecks;
+    private int quietChecksWanted = QUIET_CHECKS_MIN;
 
     // The fewest threads in use at any check of this period. Long computations are seen by every
     // check.
     private int alwaysInUse = Integer.MAX_VALUE;
-    private boolean hasFallen;
+    private boolean wasLowered;
 
     /**
      * @param normal the JVM's initial parallelism, which the operator may have set
@@ -56,12 +56,12 @@ final class Parallelism {
 
     /** Raises the parallelism, because virtual threads wait and all carrier threads are in use. */
     void raise() {
-        if (hasFallen) {
+        if (wasLowered) {
             // It was lowered too early.
-            calmLooksWanted = Math.min(CALM_LOOKS_MAX, 2 * calmLooksWanted);
+            quietChecksWanted = Math.min(QUIET_CHECKS_MAX, 2 * quietChecksWanted);
         }
         current = Math.min(max, current * GROWTH);
-        hasFallen = false;
+        wasLowered = false;
         beginPeriod();
     }
 
@@ -70,14 +70,14 @@ final class Parallelism {
      *
      * @param inUse how many platform threads run a virtual thread at this moment
      */
-    void calm(int inUse) {
+    void onQuietCheck(int inUse) {
         alwaysInUse = Math.min(alwaysInUse, inUse);
-        calmLooks++;
-        if (calmLooks >= calmLooksWanted) {
+        quietChecks++;
+        if (quietChecks >= quietChecksWanted) {
             var enough = Math.min(current, normal + alwaysInUse);
-            hasFallen = enough < current;
-            if (!hasFallen) {
-                calmLooksWanted = CALM_LOOKS_MIN;
+            wasLowered = enough < current;
+            if (!wasLowered) {
+                quietChecksWanted = QUIET_CHECKS_MIN;
             }
             current = enough;
             beginPeriod();
@@ -85,7 +85,7 @@ final class Parallelism {
     }
 
     private void beginPeriod() {
-        calmLooks = 0;
+        quietChecks = 0;
         alwaysInUse = Integer.MAX_VALUE;
     }
 }

@@ -21,7 +21,7 @@ final class ProcessorUse {
      * After so many checks, a handler in native code counts as blocked. Fewer would be wrong,
      * because a busy machine can also stop an ordinary system call for a moment.
      */
-    static final int BLOCKED_ASKS = 50;
+    static final int BLOCKED_CHECKS = 50;
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final Map<String, Long> platformThreads = new HashMap<>();
@@ -31,16 +31,16 @@ final class ProcessorUse {
     /**
      * The processor time of a platform thread when it was first seen running a handler.
      *
-     * @param asks how often it was seen doing that
+     * @param checks how often it was seen doing that
      */
-    private record Use(long platformThread, long nanos, int asks) {}
+    private record Use(long platformThread, long nanos, int checks) {}
 
     /**
      * Whether a handler has computed since the first call for it, or blocks in native code. A
      * handler for which this was not called between two calls of {@link #forgetOthers} counts as
      * new.
      */
-    boolean isReal(Thread handler) {
+    boolean isComputing(Thread handler) {
         var now = use(handler);
         if (now == null) {
             return false;
@@ -50,9 +50,9 @@ final class ProcessorUse {
             next.put(handler, now);
             return false;
         }
-        next.put(handler, new Use(before.platformThread, before.nanos, before.asks + 1));
+        next.put(handler, new Use(before.platformThread, before.nanos, before.checks + 1));
         return now.nanos - before.nanos >= COMPUTED_NANOS
-                || (before.asks >= BLOCKED_ASKS && isNative(handler));
+                || (before.checks >= BLOCKED_CHECKS && isNative(handler));
     }
 
     void forgetOthers() {

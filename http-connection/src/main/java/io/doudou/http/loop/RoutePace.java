@@ -36,12 +36,12 @@ public final class RoutePace {
     /** The debt that a quick run pays back: a hundredth of the shortest long run. */
     static final Duration PAID_BY_QUICK_RUN = Duration.ofNanos(HOLD_MAX.toNanos() / 100);
 
-    static final Duration FIRST_AWAY = Duration.ofSeconds(10);
+    static final Duration FIRST_OFFLOAD = Duration.ofSeconds(10);
 
-    static final Duration AWAY_MAX = Duration.ofHours(1);
+    static final Duration OFFLOAD_MAX = Duration.ofHours(1);
 
     /** The minimum interval between log lines about a CPU-bound route. */
-    private static final long TELL_AGAIN_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final long HOLD_NANOS_MAX = HOLD_MAX.toNanos();
     private static final long DEBT_NANOS_MAX = DEBT_MAX.toNanos();
@@ -52,27 +52,27 @@ public final class RoutePace {
 
     private final String route;
     private long debtNanos;
-    private Duration nextAway = FIRST_AWAY;
+    private Duration nextOffload = FIRST_OFFLOAD;
 
     // Written before away, read after it.
-    private long backNanos;
-    private volatile boolean away;
+    private long offloadEndNanos;
+    private volatile boolean offloaded;
 
     // Confined to the {@link SchedulerWatch}.
-    private long computingToldNanos;
-    private boolean wasComputingTold;
+    private long computingLoggedNanos;
+    private boolean wasComputingLogged;
 
     RoutePace(String route) {
         this.route = route;
     }
 
     /** Whether to log now that a handler of the route computes; false if that was logged lately. */
-    boolean isComputingNews(long nowNanos) {
-        if (wasComputingTold && nowNanos - computingToldNanos < TELL_AGAIN_NANOS) {
+    boolean shouldLogComputing(long nowNanos) {
+        if (wasComputingLogged && nowNanos - computingLoggedNanos < LOG_INTERVAL_NANOS) {
             return false;
         }
-        wasComputingTold = true;
-        computingToldNanos = nowNanos;
+        wasComputingLogged = true;
+        computingLoggedNanos = nowNanos;
         return true;
     }
 
@@ -82,31 +82,31 @@ public final class RoutePace {
     }
 
     /** Whether the JDK's pool runs the route's handlers now; asked before each run. */
-    boolean isAway() {
-        return away;
+    boolean isOffloaded() {
+        return offloaded;
     }
 
     /** Lets the route return to the loops when its time is over; called while it is away. */
-    void askToReturn(long nowNanos) {
-        if (away && nowNanos - backNanos >= 0) {
+    void endOffloadIfDue(long nowNanos) {
+        if (offloaded && nowNanos - offloadEndNanos >= 0) {
             debtNanos = DEBT_NANOS_AT_RETURN;
-            away = false;
+            offloaded = false;
         }
     }
 
     /** Notes that a run of the route's handler held its loop this long. */
-    void held(long nanos, long nowNanos) {
+    void recordRun(long nanos, long nowNanos) {
         if (nanos > HOLD_NANOS_MAX) {
             debtNanos += nanos;
-            if (debtNanos > DEBT_NANOS_MAX && !away) {
-                sendAway(nanos, nowNanos);
+            if (debtNanos > DEBT_NANOS_MAX && !offloaded) {
+                offload(nanos, nowNanos);
             }
         } else if (debtNanos > 0) {
             debtNanos -= PAID_NANOS;
         }
     }
 
-    private void sendAway(long nanos, long nowNanos) {
+    private void offload(long nanos, long nowNanos) {
         LOG.log(
                 Level.DEBUG,
                 route
@@ -115,11 +115,11 @@ public final class RoutePace {
                         + " ms at a time (limit "
                         + HOLD_MAX.toMillis()
                         + " ms), so it runs on the JDK scheduler for "
-                        + nextAway.toSeconds()
+                        + nextOffload.toSeconds()
                         + " s");
-        backNanos = nowNanos + nextAway.toNanos();
-        away = true;
-        var doubled = nextAway.plus(nextAway);
-        nextAway = doubled.compareTo(AWAY_MAX) < 0 ? doubled : AWAY_MAX;
+        offloadEndNanos = nowNanos + nextOffload.toNanos();
+        offloaded = true;
+        var doubled = nextOffload.plus(nextOffload);
+        nextOffload = doubled.compareTo(OFFLOAD_MAX) < 0 ? doubled : OFFLOAD_MAX;
     }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 final class RunningHandlers {
 
     /** A handler counts as CPU-bound when this many checks in a row find it running. */
-    static final int COMPUTING_LOOKS = 5;
+    static final int COMPUTING_CHECKS = 5;
 
     private final Executor loop;
     private final SchedulerWatch watch;
@@ -47,7 +47,7 @@ final class RunningHandlers {
      */
     Thread start(RoutePace route, Runnable task, HandlerEnd end) {
         var run = new Run(route, task, end);
-        end.of(run);
+        end.beforeStart(run);
         run.link();
         if (!isWatched) {
             watch.started(this);
@@ -106,14 +106,14 @@ final class RunningHandlers {
      */
     List<LongRun> longRuns() {
         try {
-            loop.execute(this::look);
+            loop.execute(this::check);
         } catch (RejectedExecutionException closed) {
             return List.of();
         }
         return longRuns;
     }
 
-    private void look() {
+    private void check() {
         var found = new ArrayList<LongRun>();
         for (var run = newest; run != null; run = run.older) {
             if (run.isLong()) {
@@ -137,7 +137,7 @@ final class RunningHandlers {
         // Confined to the loop. Running handlers form a linked list, which ends at newest.
         private @Nullable Run older;
         private @Nullable Run newer;
-        private int looks;
+        private int checks;
         private boolean hasEnded;
 
         Run(RoutePace route, Runnable task, HandlerEnd end) {
@@ -174,13 +174,13 @@ final class RunningHandlers {
             try {
                 task.run();
             } finally {
-                tellLoop();
+                notifyLoop();
             }
         }
 
-        private void tellLoop() {
+        private void notifyLoop() {
             try {
-                if (end.isUrgent()) {
+                if (end.shouldWakeLoop()) {
                     loop.execute(this::end);
                 }
             } catch (RejectedExecutionException closed) {
@@ -201,8 +201,8 @@ final class RunningHandlers {
         /** Whether enough checks in a row have found it running. */
         boolean isLong() {
             var runs = hasBegun && thread.getState() == Thread.State.RUNNABLE;
-            looks = runs ? looks + 1 : 0;
-            return looks >= COMPUTING_LOOKS;
+            checks = runs ? checks + 1 : 0;
+            return checks >= COMPUTING_CHECKS;
         }
     }
 }

@@ -43,13 +43,13 @@ final class SchedulerWatch implements Runnable {
      */
 
     /** The time between two checks while requests come. */
-    static final Duration PAUSE = Duration.ofMillis(20);
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
     /** How many checks follow the start of a handler. */
-    private static final int LOOKS_AFTER_START = 50;
+    private static final int CHECKS_AFTER_START = 50;
 
     /** The time between two checks while handlers run, but none has started for a while. */
-    private static final Duration LONG_PAUSE = Duration.ofMillis(200);
+    private static final Duration LONG_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /** How long virtual threads are not watched after a failure, so that the log stays short. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
@@ -107,9 +107,9 @@ final class SchedulerWatch implements Runnable {
         try {
             probe = Probe.start();
             while (isNeeded()) {
-                for (int i = 0; i < LOOKS_AFTER_START; i++) {
-                    ticker.sleep(PAUSE);
-                    look();
+                for (int i = 0; i < CHECKS_AFTER_START; i++) {
+                    ticker.sleep(CHECK_INTERVAL);
+                    check();
                 }
             }
         } catch (InterruptedException stopped) {
@@ -127,7 +127,7 @@ final class SchedulerWatch implements Runnable {
             if (!isBusy()) {
                 return false;
             }
-            look();
+            check();
         }
         return true;
     }
@@ -138,7 +138,7 @@ final class SchedulerWatch implements Runnable {
             return true;
         }
         watched.forEach(handlers -> handlers.setWatched(false));
-        return starts.tryAcquire(LONG_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        return starts.tryAcquire(LONG_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private boolean isBusy() {
@@ -150,13 +150,13 @@ final class SchedulerWatch implements Runnable {
         return false;
     }
 
-    private void look() {
+    private void check() {
         if (!probe.hasRun()) {
-            var isHelped = carriers().grow(probe::hasRun);
-            supply.give(isHelped ? ThreadSupply.Kind.VIRTUAL : ThreadSupply.Kind.PLATFORM_ONLY);
-            nameComputingRoutes(carriers());
+            var canGrow = carriers().grow(probe::hasRun);
+            supply.setKind(canGrow ? ThreadSupply.Kind.VIRTUAL : ThreadSupply.Kind.PLATFORM_ONLY);
+            logComputingRoutes(carriers());
         } else {
-            supply.give(ThreadSupply.Kind.VIRTUAL);
+            supply.setKind(ThreadSupply.Kind.VIRTUAL);
             if (carriers != null) {
                 onTime(carriers);
             }
@@ -165,33 +165,33 @@ final class SchedulerWatch implements Runnable {
     }
 
     private void onTime(CarrierThreads known) {
-        known.calm();
+        known.onQuietCheck();
         if (known.isRaised()) {
-            nameComputingRoutes(known);
+            logComputingRoutes(known);
         }
     }
 
     private CarrierThreads carriers() {
         var known = carriers;
         if (known == null) {
-            supply.give(ThreadSupply.Kind.PLATFORM_FIRST);
+            supply.setKind(ThreadSupply.Kind.PLATFORM_FIRST);
             known = new CarrierThreads(schedulers.get());
             carriers = known;
         }
         return known;
     }
 
-    private void nameComputingRoutes(CarrierThreads known) {
+    private void logComputingRoutes(CarrierThreads known) {
         for (var handlers : watched) {
             for (var run : handlers.longRuns()) {
                 if (known.isComputing(run.thread())
-                        && run.route().isComputingNews(ticker.nanos())) {
+                        && run.route().shouldLogComputing(ticker.nanos())) {
                     LOG.log(
                             Level.WARNING,
                             "a handler of "
                                     + run.route()
                                     + " computes, or blocks in native code, for more than "
-                                    + RunningHandlers.COMPUTING_LOOKS * PAUSE.toMillis()
+                                    + RunningHandlers.COMPUTING_CHECKS * CHECK_INTERVAL.toMillis()
                                     + " ms; other requests go on, because virtual threads may use "
                                     + known.count()
                                     + " platform threads until that is over");
@@ -217,7 +217,7 @@ final class SchedulerWatch implements Runnable {
     }
 
     private synchronized void end() {
-        supply.give(ThreadSupply.Kind.VIRTUAL);
+        supply.setKind(ThreadSupply.Kind.VIRTUAL);
         if (carriers != null) {
             carriers.restore();
             carriers = null;

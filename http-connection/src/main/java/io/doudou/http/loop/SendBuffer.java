@@ -16,7 +16,7 @@ public final class SendBuffer {
     public static final int PIECE_BYTES = 32 << 10;
 
     private List<Piece> pieces = new ArrayList<>(1);
-    private boolean isLoopAsked;
+    private boolean isLoopNotified;
     private volatile int bytes;
 
     /** Creates an empty buffer. */
@@ -33,9 +33,9 @@ public final class SendBuffer {
         if (pieces.isEmpty() || !pieces.getLast().add(more, count)) {
             pieces.add(new Piece(more, count));
         }
-        var wasAsked = isLoopAsked;
-        isLoopAsked = true;
-        return !wasAsked;
+        var wasNotified = isLoopNotified;
+        isLoopNotified = true;
+        return !wasNotified;
     }
 
     /** Whether at least {@link #PIECE_BYTES} bytes are waiting for the loop. */
@@ -45,7 +45,7 @@ public final class SendBuffer {
 
     /** Called by the loop: takes all collected bytes, in order. */
     public synchronized List<Piece> take() {
-        isLoopAsked = false;
+        isLoopNotified = false;
         bytes = 0;
         if (pieces.isEmpty()) {
             return List.of();
@@ -81,8 +81,8 @@ public final class SendBuffer {
                 return false;
             }
             if (all > bytes.length) {
-                var room = Math.min(PIECE_BYTES, Math.max(2 * bytes.length, all));
-                bytes = Arrays.copyOf(bytes, room);
+                var capacity = Math.min(PIECE_BYTES, Math.max(2 * bytes.length, all));
+                bytes = Arrays.copyOf(bytes, capacity);
             }
             System.arraycopy(more, 0, bytes, count, moreCount);
             count = all;

@@ -42,7 +42,7 @@ final class ThreadSupply {
         free = new Semaphore(platformMax);
     }
 
-    void give(Kind next) {
+    void setKind(Kind next) {
         kind = next;
     }
 

@@ -22,7 +22,7 @@ interface VirtualScheduler {
     /**
      * Whether a handler that has run for long computes, or blocks in native code.
      *
-     * @see ProcessorUse#isReal
+     * @see ProcessorUse#isComputing
      */
     boolean isComputing(Thread handler);
 
@@ -78,7 +78,7 @@ interface VirtualScheduler {
 
         @Override
         public boolean isComputing(Thread handler) {
-            return use.isReal(handler);
+            return use.isComputing(handler);
         }
 
         @Override

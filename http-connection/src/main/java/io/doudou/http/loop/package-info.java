@@ -3,7 +3,7 @@
  * the HTTP/2 handling that server and clients share.
  *
  * <p>{@link io.doudou.http.loop.HandlerThreads} is the one class that chooses the thread of a
- * handler; {@link io.doudou.http.loop.Engine} owns the loops, which server and clients share. Sees
+ * handler; {@link io.doudou.http.loop.Engine} owns the loops, which server and clients share. Uses
  * nothing of this module. Begin with {@code HandlerThreads}.
  */
 @NullMarked

@@ -31,16 +31,16 @@ public final class MemoryBudget {
      * The fraction (one in this many) reserved for small requests, so that health checks are still
      * served when large requests are rejected.
      */
-    private static final int RESERVED_PART = 8;
+    private static final int RESERVED_DIVISOR = 8;
 
     /** The fraction (one in this many) up to which memory is spent on speed. */
-    private static final int SPARE_PART = 4;
+    private static final int SPARE_DIVISOR = 4;
 
     private static final long LOG_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final Logger LOG = System.getLogger(MemoryBudget.class.getName());
 
-    private final @Nullable MemoryBudget whole;
+    private final @Nullable MemoryBudget parent;
     private final String setting;
     private final long bytesMax;
     private final long largeBytesMax;
@@ -55,16 +55,16 @@ public final class MemoryBudget {
      * @param setting the option that changes {@code bytesMax}, for the log
      */
     public MemoryBudget(String setting, long bytesMax, Ticker ticker) {
-        this(null, setting, bytesMax, bytesMax - bytesMax / RESERVED_PART, ticker);
+        this(null, setting, bytesMax, bytesMax - bytesMax / RESERVED_DIVISOR, ticker);
     }
 
     private MemoryBudget(
-            @Nullable MemoryBudget whole,
+            @Nullable MemoryBudget parent,
             String setting,
             long bytesMax,
             long largeBytesMax,
             Ticker ticker) {
-        this.whole = whole;
+        this.parent = parent;
         this.setting = setting;
         this.bytesMax = bytesMax;
         this.largeBytesMax = largeBytesMax;
@@ -97,7 +97,7 @@ public final class MemoryBudget {
     /** Reserves memory without throwing; false if too little is left. */
     public boolean tryTake(long bytes) {
         return (add(bytes, largeBytesMax) || refused())
-                && (whole == null || whole.tryTake(bytes) || remove(bytes));
+                && (parent == null || parent.tryTake(bytes) || remove(bytes));
     }
 
     /**
@@ -106,33 +106,33 @@ public final class MemoryBudget {
      */
     public boolean tryTakeSmall(long bytes) {
         return (add(bytes, bytesMax) || refused())
-                && (whole == null || whole.tryTakeSmall(bytes) || remove(bytes));
+                && (parent == null || parent.tryTakeSmall(bytes) || remove(bytes));
     }
 
     /** Counts memory that is in use already, which cannot be refused any more. */
     public void count(long bytes) {
         taken.addAndGet(bytes);
-        if (whole != null) {
-            whole.count(bytes);
+        if (parent != null) {
+            parent.count(bytes);
         }
     }
 
     /** Reserves memory for an optimization, such as a larger buffer; false if none is spare. */
     public boolean tryTakeSpare(long bytes) {
-        return add(bytes, bytesMax / SPARE_PART)
-                && (whole == null || whole.tryTakeSpare(bytes) || remove(bytes));
+        return add(bytes, bytesMax / SPARE_DIVISOR)
+                && (parent == null || parent.tryTakeSpare(bytes) || remove(bytes));
     }
 
     /** Whether there is memory to spare for optimizations. */
     public boolean hasSpare() {
-        return taken.get() < bytesMax / SPARE_PART && (whole == null || whole.hasSpare());
+        return taken.get() < bytesMax / SPARE_DIVISOR && (parent == null || parent.hasSpare());
     }
 
     /** Releases reserved memory. */
     public void giveBack(long bytes) {
         taken.addAndGet(-bytes);
-        if (whole != null) {
-            whole.giveBack(bytes);
+        if (parent != null) {
+            parent.giveBack(bytes);
         }
     }
 

@@ -3,7 +3,7 @@
  * connections and streams.
  *
  * <p>The server asks the {@link io.doudou.http.memory.MemoryBudget} before it keeps something for
- * longer than it takes to compute a response. Sees nothing of this module. Begin with {@code
+ * longer than it takes to compute a response. Uses nothing of this module. Begin with {@code
  * MemoryBudget}.
  */
 @NullMarked

@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * calls, and is found again when it restarts. These failures count towards opening the breaker.
  *
  * <p>When the breakers of all nodes are open, the fault is often elsewhere: this machine was busy,
- * or one kind of call fails everywhere. So calls are sent {@linkplain #enterAnyway anyway}. A
+ * or one kind of call fails everywhere. So calls are sent {@linkplain #enterBypass anyway}. A
  * response other than a 5xx closes the breaker. A node that does not respond keeps no more than
- * {@link #ANYWAY_MAX} such calls waiting.
+ * {@link #BYPASS_CALLS_MAX} such calls waiting.
  *
  * <p>Only outcomes that say something about the node count. A call that found no free connection,
  * was interrupted, or was given up because of the registry is {@link #undecided}.
@@ -31,12 +31,12 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Breaker {
 
     /** The most concurrent calls that may bypass an open breaker. */
-    public static final int ANYWAY_MAX = 50;
+    public static final int BYPASS_CALLS_MAX = 50;
 
     private final Rules rules;
     private final Ticker ticker;
     private final AtomicReference<State> state = new AtomicReference<>(Closed.CLEAN);
-    private final Semaphore anyway = new Semaphore(ANYWAY_MAX);
+    private final Semaphore bypassPermits = new Semaphore(BYPASS_CALLS_MAX);
 
     public Breaker(Rules rules, Ticker ticker) {
         this.rules = rules;
@@ -79,17 +79,17 @@ public final class Breaker {
 
     /**
      * Enters a call that {@link #admits} refuses, because no other node admits it either. {@link
-     * #leftAnyway} must follow.
+     * #exitBypass} must follow.
      *
      * @return false when too many such calls are in progress
      */
-    public boolean enterAnyway() {
-        return anyway.tryAcquire();
+    public boolean enterBypass() {
+        return bypassPermits.tryAcquire();
     }
 
-    /** Records the end of a call that {@link #enterAnyway} has admitted. */
-    public void leftAnyway() {
-        anyway.release();
+    /** Records the end of a call that {@link #enterBypass} has admitted. */
+    public void exitBypass() {
+        bypassPermits.release();
     }
 
     /** The id of the current request; empty outside of requests. */
@@ -104,7 +104,7 @@ public final class Breaker {
      */
     public boolean ended(Outcome outcome) {
         if (outcome == Outcome.ANSWERED) {
-            answered();
+            onSuccess();
             return false;
         }
         var nanos = ticker.nanos();
@@ -121,7 +121,7 @@ public final class Breaker {
     }
 
     /** A response below 500 closes the breaker, even if its call began before it opened. */
-    private void answered() {
+    private void onSuccess() {
         if (state.get() != Closed.CLEAN) {
             state.set(Closed.CLEAN);
         }

@@ -12,22 +12,22 @@ public final class RetryBudget {
     static final int COST = 10;
 
     /** The deposit per call: in the long run, one retry for five calls. */
-    static final int INCOME = 2;
+    static final int DEPOSIT = 2;
 
     /** The maximum and initial balance, which lets infrequent calls be retried. */
-    static final int SAVINGS_MAX = 20 * COST;
+    static final int BALANCE_MAX = 20 * COST;
 
-    private final AtomicInteger savings = new AtomicInteger(SAVINGS_MAX);
+    private final AtomicInteger balance = new AtomicInteger(BALANCE_MAX);
 
     /** Records a call. */
     public void called() {
-        if (savings.get() < SAVINGS_MAX) {
-            savings.updateAndGet(saved -> Math.min(SAVINGS_MAX, saved + INCOME));
+        if (balance.get() < BALANCE_MAX) {
+            balance.updateAndGet(saved -> Math.min(BALANCE_MAX, saved + DEPOSIT));
         }
     }
 
     /** Pays for a retry; false if the budget is exhausted. */
     public boolean spend() {
-        return savings.getAndUpdate(saved -> saved >= COST ? saved - COST : saved) >= COST;
+        return balance.getAndUpdate(saved -> saved >= COST ? saved - COST : saved) >= COST;
     }
 }

@@ -25,43 +25,44 @@ public record RetryRules(
     /**
      * How long to wait before the next attempt; empty when there must not be one.
      *
-     * @param repeated the number of retries so far
+     * @param retries the number of retries so far
      * @param retryAfter the delay that the node requested
      * @param otherNode whether there is a node to go to that has not failed
      */
     public Optional<Duration> pause(
-            int repeated, Failed failed, Optional<Duration> retryAfter, boolean otherNode) {
-        if (repeated >= retriesMax || !failed.mayRepeat()) {
+            int retries, Failed failed, Optional<Duration> retryAfter, boolean otherNode) {
+        if (retries >= retriesMax || !failed.isRetryable()) {
             return Optional.empty();
         }
         if (otherNode) {
             return Optional.of(Duration.ZERO);
         }
-        var wait = backoff(repeated);
-        return Optional.of(retryAfter.filter(asked -> asked.compareTo(wait) > 0).orElse(wait));
+        var wait = backoff(retries);
+        return Optional.of(
+                retryAfter.filter(requested -> requested.compareTo(wait) > 0).orElse(wait));
     }
 
     /** Exponential backoff with jitter: between half and all of the doubled wait. */
-    private Duration backoff(int repeated) {
-        var full = Math.min(backoff.toNanos() << repeated, backoffMax.toNanos());
+    private Duration backoff(int retries) {
+        var full = Math.min(backoff.toNanos() << retries, backoffMax.toNanos());
         return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
     }
 
     /** A failed attempt, and whether its call is idempotent. */
     public record Failed(ServiceException failure, boolean idempotent) {
 
-        boolean mayRepeat() {
+        boolean isRetryable() {
             return switch (failure) {
                 case Unreachable never -> true;
                 case Unknown perhaps -> idempotent;
-                case Fault fault -> idempotent && isPassing(fault.status());
+                case Fault fault -> idempotent && isTransient(fault.status());
                 case Malformed nonsense -> false;
-                case Cancelled nobodyWaits -> false;
+                case Cancelled interrupted -> false;
             };
         }
 
         /** Whether a status is transient, so that a later attempt or another node may succeed. */
-        public static boolean isPassing(int status) {
+        public static boolean isTransient(int status) {
             return status == 502 || status == 503 || status == 504;
         }
     }

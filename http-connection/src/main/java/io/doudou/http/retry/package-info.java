@@ -1,7 +1,7 @@
 /**
  * Retry policy, retry budget and circuit breaker.
  *
- * <p>Only decides; calls are made elsewhere. Sees nothing of this module. Begin with {@link
+ * <p>Only decides; calls are made elsewhere. Uses nothing of this module. Begin with {@link
  * io.doudou.http.retry.RetryRules}, then {@code Breaker}.
  */
 @NullMarked

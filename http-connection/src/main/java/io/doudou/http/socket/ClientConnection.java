@@ -4,7 +4,7 @@ package io.doudou.http.socket;
 interface ClientConnection {
 
     /** The event loop of the connection. */
-    ClientLoop home();
+    ClientLoop loop();
 
     /** How many exchanges it serves at a time. */
     int capacity();
@@ -12,17 +12,17 @@ interface ClientConnection {
     /**
      * Starts an exchange on the calling thread, if the connection and the request allow that.
      *
-     * @return false if the exchange has to be started by {@link #carry}
+     * @return false if the exchange has to be started by {@link #start}
      */
     default boolean trySend(Exchange exchange) {
         return false;
     }
 
     /** Starts an exchange, and notifies it of everything that happens. Called on the loop. */
-    void carry(Exchange exchange);
+    void start(Exchange exchange);
 
-    /** Calls {@code told} when the connection can serve no further exchange. Thread-safe. */
-    void whenSpent(Runnable told);
+    /** Calls {@code callback} when the connection can serve no further exchange. Thread-safe. */
+    void onUnusable(Runnable callback);
 
     /** Whether the connection is still there. Called by any thread. */
     boolean isOpen();

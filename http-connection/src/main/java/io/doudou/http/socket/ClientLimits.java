@@ -5,31 +5,31 @@ import java.time.Duration;
 /**
  * The limits of a client's connections and responses, read once from the settings.
  *
- * @param answerSetting the key of the setting for {@code answerBytesMax}
+ * @param responseSetting the key of the setting for {@code responseBytesMax}
  */
 public record ClientLimits(
         int connectionsMax,
         Duration connectTimeout,
         Duration acquireTimeout,
         Duration idleTimeout,
-        int answerBytesMax,
-        String answerSetting,
+        int responseBytesMax,
+        String responseSetting,
         Lifetime lifetime) {
 
     /** The size limit of responses and the setting that it comes from, for messages. */
-    String answerMax() {
-        return answerBytesMax + " bytes (" + answerSetting + ")";
+    String responseLimitText() {
+        return responseBytesMax + " bytes (" + responseSetting + ")";
     }
 
     /** A copy with another connection lifetime. */
-    public ClientLimits within(Lifetime other) {
+    public ClientLimits withLifetime(Lifetime other) {
         return new ClientLimits(
                 connectionsMax,
                 connectTimeout,
                 acquireTimeout,
                 idleTimeout,
-                answerBytesMax,
-                answerSetting,
+                responseBytesMax,
+                responseSetting,
                 other);
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class ClientLoop {
 
     /** The time between two checks of the time limits. */
-    static final Duration ROUND = Duration.ofMillis(10);
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
     private static final Logger LOG = System.getLogger(ClientLoop.class.getName());
 
@@ -46,7 +46,7 @@ final class ClientLoop {
         this.ticker = ticker;
     }
 
-    EventLoop loop() {
+    EventLoop eventLoop() {
         return loop;
     }
 
@@ -64,7 +64,7 @@ final class ClientLoop {
      * @return false when the loop has ended with its application, and so have its connections
      */
     boolean run(Runnable task) {
-        if (!LoopThread.runBehind(loop, task)) {
+        if (!LoopThread.runDeferred(loop, task)) {
             try {
                 loop.execute(task);
             } catch (RejectedExecutionException ended) {
@@ -84,7 +84,7 @@ final class ClientLoop {
     private void scheduleCheck() {
         if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
             try {
-                loop.schedule(this::check, ROUND.toNanos(), TimeUnit.NANOSECONDS);
+                loop.schedule(this::check, CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException ended) {
                 // The loop has closed its connections, which has ended their exchanges.
                 running.clear();

@@ -30,9 +30,9 @@ final class ClientLoops {
 
     /** The client loop for {@code loop}; null if it is not one of the engine's loops. */
     @Nullable ClientLoop on(@Nullable Object loop) {
-        for (var home : all) {
-            if (home.loop() == loop) {
-                return home;
+        for (var clientLoop : all) {
+            if (clientLoop.eventLoop() == loop) {
+                return clientLoop;
             }
         }
         return null;

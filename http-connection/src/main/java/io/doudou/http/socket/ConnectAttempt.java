@@ -47,14 +47,14 @@ final class ConnectAttempt {
 
     private final String node;
     private final NodeAddress address;
-    private final ClientLoop home;
+    private final ClientLoop loop;
     private final Duration timeout;
     private final ClientTls tls;
     private final Consumer<Channel> opened;
-    private final Consumer<ClientConnection> good;
-    private final Consumer<Unreachable> bad;
+    private final Consumer<ClientConnection> onSuccess;
+    private final Consumer<Unreachable> onFailure;
     private final Deque<InetAddress> untried = new ArrayDeque<>();
-    private @Nullable SslContext security;
+    private @Nullable SslContext sslContext;
     private @Nullable Channel current;
     private boolean over;
 
@@ -65,32 +65,32 @@ final class ConnectAttempt {
     ConnectAttempt(
             String node,
             NodeAddress address,
-            ClientLoop home,
+            ClientLoop loop,
             Duration timeout,
             ClientTls tls,
             Consumer<Channel> opened,
-            Consumer<ClientConnection> good,
-            Consumer<Unreachable> bad) {
+            Consumer<ClientConnection> onSuccess,
+            Consumer<Unreachable> onFailure) {
         this.node = node;
         this.address = address;
-        this.home = home;
+        this.loop = loop;
         this.timeout = timeout;
         this.tls = tls;
         this.opened = opened;
-        this.good = good;
-        this.bad = bad;
+        this.onSuccess = onSuccess;
+        this.onFailure = onFailure;
     }
 
     /** Starts the attempt. Called by any thread. */
     void start() {
         var literal = NetUtil.createByteArrayFromIpAddressString(address.dialledHost());
         if (literal != null && !address.secure()) {
-            home.run(() -> connect(List.of(literal(literal))));
+            loop.run(() -> connect(List.of(literal(literal))));
         } else {
             // The JDK blocks while it resolves names and reads certificates.
             Thread.ofVirtual().start(this::prepare);
         }
-        if (!home.run(() -> step(STEPS))) {
+        if (!loop.run(() -> step(STEPS))) {
             fail(new IOException(CLOSED));
         }
     }
@@ -98,14 +98,14 @@ final class ConnectAttempt {
     private void prepare() {
         try {
             var found = List.of(InetAddress.getAllByName(address.dialledHost()));
-            security = address.secure() ? tls.context() : null;
-            home.run(() -> connect(found));
+            sslContext = address.secure() ? tls.context() : null;
+            loop.run(() -> connect(found));
         } catch (UnknownHostException unknown) {
             var failure =
                     new IOException("the name " + address.dialledHost() + " is not known", unknown);
-            home.run(() -> fail(failure));
+            loop.run(() -> fail(failure));
         } catch (IOException | RuntimeException failure) {
-            home.run(() -> fail(failure));
+            loop.run(() -> fail(failure));
         }
     }
 
@@ -130,8 +130,8 @@ final class ConnectAttempt {
         }
         var next = untried.removeFirst();
         new Bootstrap()
-                .group(home.loop())
-                .channelFactory(home.connections())
+                .group(loop.eventLoop())
+                .channelFactory(loop.connections())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0) // step() limits the time.
                 .handler(new Initializer())
@@ -156,7 +156,7 @@ final class ConnectAttempt {
 
     /** The cause, such as an invalid certificate, is reported a moment later. */
     private void closed(Future<? super Void> unseen) {
-        if (!home.run(() -> fail(new IOException(CLOSED)))) {
+        if (!loop.run(() -> fail(new IOException(CLOSED)))) {
             fail(new IOException(CLOSED));
         }
     }
@@ -166,7 +166,7 @@ final class ConnectAttempt {
             connection.close();
         } else {
             over = true;
-            good.accept(connection);
+            onSuccess.accept(connection);
         }
     }
 
@@ -177,12 +177,13 @@ final class ConnectAttempt {
                 current.close();
             }
             var by = address.proxy() == null ? "" : " through the proxy " + address.proxy();
-            bad.accept(
-                    new Unreachable("no connection to " + node + by + ": " + said(cause), cause));
+            onFailure.accept(
+                    new Unreachable(
+                            "no connection to " + node + by + ": " + describe(cause), cause));
         }
     }
 
-    private static String said(Throwable cause) {
+    private static String describe(Throwable cause) {
         return cause.getMessage() == null ? CLOSED : cause.getMessage();
     }
 
@@ -190,7 +191,7 @@ final class ConnectAttempt {
         if (left == 0) {
             fail(new IOException("not opened within " + Durations.format(timeout)));
         } else if (!over) {
-            home.loop()
+            loop.eventLoop()
                     .schedule(
                             () -> step(left - 1), timeout.toNanos() / STEPS, TimeUnit.NANOSECONDS);
         }
@@ -203,39 +204,39 @@ final class ConnectAttempt {
             current = channel;
             opened.accept(channel);
             var proxy = address.proxy();
-            if (security == null && !address.isHttp2()) {
-                channel.pipeline().addLast(new Http1ClientConnection(home, channel, false));
+            if (sslContext == null && !address.isHttp2()) {
+                channel.pipeline().addLast(new Http1ClientConnection(loop, channel, false));
             } else if (proxy == null) {
-                agree(channel);
+                negotiate(channel);
             } else {
-                Runnable opened = () -> agree(channel);
+                Runnable opened = () -> negotiate(channel);
                 channel.pipeline()
                         .addLast(
                                 new ProxyTunnel(
                                         proxy,
-                                        address.tunnelled(),
+                                        address.connectTarget(),
                                         opened,
                                         ConnectAttempt.this::fail));
             }
         }
 
         /** The connection is usable when the node has responded, in HTTP/2 or in TLS. */
-        private void agree(Channel channel) {
-            if (security == null) {
-                Http2ClientConnection.install(home, channel, ConnectAttempt.this::succeed);
+        private void negotiate(Channel channel) {
+            if (sslContext == null) {
+                Http2ClientConnection.install(loop, channel, ConnectAttempt.this::succeed);
             } else {
                 channel.pipeline()
                         .addLast(
-                                security.newHandler(
+                                sslContext.newHandler(
                                         channel.alloc(), address.host(), address.port()))
-                        .addLast(new Choice());
+                        .addLast(new AlpnHandler());
             }
         }
     }
 
     /** Continues with the protocol that the TLS handshake has negotiated. */
-    private final class Choice extends ApplicationProtocolNegotiationHandler {
-        Choice() {
+    private final class AlpnHandler extends ApplicationProtocolNegotiationHandler {
+        AlpnHandler() {
             super(ApplicationProtocolNames.HTTP_1_1);
         }
 
@@ -243,11 +244,11 @@ final class ConnectAttempt {
         protected void configurePipeline(ChannelHandlerContext context, String protocol) {
             if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
                 Http2ClientConnection.install(
-                        home, context.channel(), ConnectAttempt.this::succeed);
+                        loop, context.channel(), ConnectAttempt.this::succeed);
             } else if (address.isHttp2()) {
                 fail(new IOException("it does not speak HTTP/2"));
             } else {
-                var connection = new Http1ClientConnection(home, context.channel(), true);
+                var connection = new Http1ClientConnection(loop, context.channel(), true);
                 context.pipeline().addLast(connection);
                 succeed(connection);
             }

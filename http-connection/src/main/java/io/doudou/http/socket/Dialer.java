@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public final class Dialer implements AutoCloseable {
 
     private final ClientLimits limits;
-    private final ClientLoops homes;
+    private final ClientLoops loops;
     private final ClientTls tls;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -24,7 +24,7 @@ public final class Dialer implements AutoCloseable {
     /** Creates a dialer without connections. */
     public Dialer(Engine engine, ClientLimits limits, ClientTls tls, Ticker ticker) {
         this.limits = limits;
-        this.homes = new ClientLoops(engine, ticker);
+        this.loops = new ClientLoops(engine, ticker);
         this.tls = tls;
     }
 
@@ -32,23 +32,30 @@ public final class Dialer implements AutoCloseable {
         return tls;
     }
 
-    ClientLoops homes() {
-        return homes;
+    ClientLoops loops() {
+        return loops;
     }
 
     /**
-     * Starts to open a connection on {@code home}, and calls one of the two consumers there.
+     * Starts to open a connection on {@code loop}, and calls one of the two consumers there.
      *
      * @param node the name of the node in messages
      */
     void dial(
             String node,
             NodeAddress address,
-            ClientLoop home,
-            Consumer<ClientConnection> good,
-            Consumer<Unreachable> bad) {
+            ClientLoop loop,
+            Consumer<ClientConnection> onSuccess,
+            Consumer<Unreachable> onFailure) {
         new ConnectAttempt(
-                        node, address, home, limits.connectTimeout(), tls, this::opened, good, bad)
+                        node,
+                        address,
+                        loop,
+                        limits.connectTimeout(),
+                        tls,
+                        this::opened,
+                        onSuccess,
+                        onFailure)
                 .start();
     }
 

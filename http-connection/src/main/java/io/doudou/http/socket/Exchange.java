@@ -26,7 +26,7 @@ import java.util.Optional;
  * <p>All fields that are neither final nor volatile are confined to the loop from the start of the
  * exchange until {@code done} is set, which hands them to the caller.
  */
-final class Exchange implements Liveness.Reading {
+final class Exchange implements Liveness.ActiveReader {
 
     /** How much of an upload is read and handed over at a time. */
     static final int UPLOAD_CHUNK_BYTES = 64 << 10;
@@ -34,42 +34,42 @@ final class Exchange implements Liveness.Reading {
     /** How many bytes of an upload may wait for the network before reading pauses. */
     static final int UPLOAD_WINDOW_BYTES = 256 << 10;
 
-    private static final HeaderList NO_FIELDS = new HeaderList();
+    private static final HeaderList NO_HEADERS = new HeaderList();
 
     private static final int REQUEST_TIMEOUT = 408;
 
     private static final String CLOSED_HERE = "this client was closed";
 
     private final NodeConnections node;
-    private final Pool.Seat<ClientConnection> seat;
-    private final ClientLoop home;
-    private final NodeRequest asked;
+    private final Pool.PooledConnection<ClientConnection> pooled;
+    private final ClientLoop loop;
+    private final NodeRequest nodeRequest;
     private final SentRequest request;
     private final NodeResponse.Shape shape;
     private final TimeLimit limit;
     private final Ticker ticker;
     private final Waiting caller;
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     private @Nullable ExchangeConnection connection;
     private boolean requestEnded;
     private long endedNanos;
     private int status;
-    private @Nullable HeaderList answered;
-    private HeaderList trailers = NO_FIELDS;
+    private @Nullable HeaderList receivedHeaders;
+    private HeaderList trailers = NO_HEADERS;
     private @Nullable CollectedBody collected;
     private @Nullable ResponseStream stream;
     private @Nullable NodeResponse response;
     private @Nullable ServiceException failure;
-    private boolean isTooLate;
+    private boolean isUnreadByNode;
 
     // When something last arrived on the connection, to the precision of one round of the loop.
-    private int heardAtBegin;
-    private int heardBefore;
+    private int receivedAtBegin;
+    private int receivedBefore;
     private long quietSinceNanos;
 
     // Values that the sending thread hands to the loop.
-    private final SendBuffer gathering = new SendBuffer();
+    private final SendBuffer sendBuffer = new SendBuffer();
 
     private volatile boolean isSentByCaller;
     private volatile boolean opened;
@@ -85,23 +85,25 @@ final class Exchange implements Liveness.Reading {
      */
     Exchange(
             NodeConnections node,
-            Pool.Seat<ClientConnection> seat,
-            NodeRequest asked,
+            Pool.PooledConnection<ClientConnection> pooled,
+            NodeRequest nodeRequest,
             NodeResponse.Shape shape,
             TimeLimit limit,
             Ticker ticker) {
         this.node = node;
-        this.seat = seat;
-        this.home = seat.connection().home();
-        this.asked = asked;
+        this.pooled = pooled;
+        this.loop = pooled.connection().loop();
+        this.nodeRequest = nodeRequest;
         this.shape = shape;
         this.limit = limit;
         this.ticker = ticker;
         this.caller = new Waiting();
-        this.patienceNanos = limit.leftNanos(ticker.nanos());
+        this.timeoutNanos = limit.leftNanos(ticker.nanos());
         this.request =
                 new SentRequest(
-                        asked, node, limit.isTold() ? null : ScopeHeaders.timeout(patienceNanos));
+                        nodeRequest,
+                        node,
+                        limit.isInRequest() ? null : ScopeHeaders.timeout(timeoutNanos));
     }
 
     /**
@@ -111,20 +113,20 @@ final class Exchange implements Liveness.Reading {
      * @return empty when the connection ended before the node read the request
      */
     Optional<NodeResponse> run() {
-        if (!trySend() && !home.run(this::begin)) {
-            throw node.ofNode(new Unreachable(what() + ": " + CLOSED_HERE));
+        if (!trySend() && !loop.run(this::begin)) {
+            throw node.withOrigin(new Unreachable(what() + ": " + CLOSED_HERE));
         }
         try {
-            if (asked.content() instanceof NodeRequest.Upload upload) {
+            if (nodeRequest.content() instanceof NodeRequest.Upload upload) {
                 upload(upload);
             }
-            if (asked.content() instanceof NodeRequest.Values values) {
+            if (nodeRequest.content() instanceof NodeRequest.Values values) {
                 pump = new ItemPump(values, this);
                 pump.start();
             }
             caller.until(() -> done);
         } catch (InterruptedException interrupted) {
-            home.run(this::abandon);
+            loop.run(this::abandon);
             Thread.currentThread().interrupt();
             throw new Cancelled(what() + ": interrupted", interrupted);
         }
@@ -134,9 +136,9 @@ final class Exchange implements Liveness.Reading {
     /** Sends the request on the calling thread; false if the loop has to send it. */
     private boolean trySend() {
         noteBegin();
-        isSentByCaller = seat.connection().trySend(this);
+        isSentByCaller = pooled.connection().trySend(this);
         if (isSentByCaller) {
-            home.watch(this);
+            loop.watch(this);
         }
         return isSentByCaller;
     }
@@ -145,14 +147,14 @@ final class Exchange implements Liveness.Reading {
         if (failure != null) {
             throw failure;
         }
-        if (response == null && !isTooLate) {
+        if (response == null && !isUnreadByNode) {
             throw new IllegalStateException("done without a response");
         }
         return Optional.ofNullable(response);
     }
 
     private String what() {
-        return asked.name() + " of " + node.label();
+        return nodeRequest.name() + " of " + node.label();
     }
 
     /** The request to send. */
@@ -165,19 +167,19 @@ final class Exchange implements Liveness.Reading {
     private void begin() {
         if (!released) {
             noteBegin();
-            home.watch(this);
-            seat.connection().carry(this);
+            loop.watch(this);
+            pooled.connection().start(this);
         }
     }
 
     private void noteBegin() {
-        heardAtBegin = seat.heard;
-        heardBefore = heardAtBegin;
+        receivedAtBegin = pooled.receivedCount;
+        receivedBefore = receivedAtBegin;
         quietSinceNanos = ticker.nanos();
     }
 
     /** Called when the headers are being sent, with the body unless it is an upload. */
-    void carriedBy(ExchangeConnection by) {
+    void attach(ExchangeConnection by) {
         connection = by;
         requestEnded = !request.isUpload();
         if (request.isUpload()) {
@@ -187,24 +189,24 @@ final class Exchange implements Liveness.Reading {
     }
 
     /** The response headers have arrived. */
-    void head(int responseStatus, HeaderList responseHeaders) {
-        heard();
+    void onHeaders(int responseStatus, HeaderList responseHeaders) {
+        noteReceived();
         if (isUnread(responseStatus, responseHeaders)) {
-            tooLate(new IOException("the node was closing the connection"));
+            unreadByNode(new IOException("the node was closing the connection"));
             return;
         }
         status = responseStatus;
-        answered = responseHeaders;
+        receivedHeaders = responseHeaders;
         if (shape != NodeResponse.Shape.WHOLE && status < 300 && connection != null) {
             var wait =
                     shape == NodeResponse.Shape.ITEMS
                             ? ResponseStream.Wait.READER
                             : ResponseStream.Wait.CALL;
-            stream = new ResponseStream(connection, home, limit, wait, ticker, this::abandon);
+            stream = new ResponseStream(connection, loop, limit, wait, ticker, this::abandon);
             finish(new NodeResponse.Flow(stream));
             node.liveness().began(this);
         } else {
-            collected = new CollectedBody(node.limits().answerBytesMax());
+            collected = new CollectedBody(node.limits().responseBytesMax());
         }
     }
 
@@ -212,27 +214,27 @@ final class Exchange implements Liveness.Reading {
      * Whether the node was closing the connection and never read the request. It then sends 408
      * without a body and without a request id, which a handler's response would have.
      */
-    private boolean isUnread(int responseStatus, HeaderList fields) {
+    private boolean isUnread(int responseStatus, HeaderList headers) {
         return responseStatus == REQUEST_TIMEOUT
                 && !request.isUpload()
                 && !request.isStreaming()
-                && "0".equals(fields.get("content-length"))
-                && "close".equalsIgnoreCase(fields.get("connection"))
-                && fields.get("x-request-id") == null;
+                && "0".equals(headers.get("content-length"))
+                && "close".equalsIgnoreCase(headers.get("connection"))
+                && headers.get("x-request-id") == null;
     }
 
     /** Sets the trailers; called before the end of the body. */
-    void trailers(HeaderList fields) {
+    void trailers(HeaderList headers) {
         if (stream != null) {
-            stream.trailers(fields);
+            stream.trailers(headers);
         } else {
-            trailers = fields;
+            trailers = headers;
         }
     }
 
     /** The next {@code count} bytes of {@code in} are body; consumes them. */
     void content(ByteBuf in, int count) {
-        heard();
+        noteReceived();
         if (stream != null) {
             var bytes = new byte[count];
             in.readBytes(bytes);
@@ -241,15 +243,17 @@ final class Exchange implements Liveness.Reading {
             in.skipBytes(count);
         } else if (!collected.add(in, count)) {
             in.skipBytes(count);
-            cut(
+            abortResponse(
                     new Malformed(
-                            what() + ": the response is larger than " + node.limits().answerMax()));
+                            what()
+                                    + ": the response is larger than "
+                                    + node.limits().responseLimitText()));
         }
     }
 
-    private void heard() {
-        seat.heard++;
-        node.liveness().heard();
+    private void noteReceived() {
+        pooled.receivedCount++;
+        node.liveness().noteResponse();
     }
 
     /**
@@ -278,19 +282,19 @@ final class Exchange implements Liveness.Reading {
         if (released) {
             return;
         }
-        if (answered != null) {
-            cut(
+        if (receivedHeaders != null) {
+            abortResponse(
                     new Unknown(
                             what()
                                     + ": "
-                                    + said(cause)
+                                    + describe(cause)
                                     + " in the middle of the response"
                                     + soFar(),
                             cause));
         } else if (connection == null && !isSentByCaller) {
             refused(cause);
         } else {
-            fail(new Unknown(what() + ": " + said(cause) + " before a response came", cause));
+            fail(new Unknown(what() + ": " + describe(cause) + " before a response came", cause));
         }
     }
 
@@ -298,12 +302,12 @@ final class Exchange implements Liveness.Reading {
      * The node has not read the request, because the connection was ending, as all do at some age.
      * The node has not failed, and another connection can be tried; streamed values are not resent.
      */
-    void tooLate(Throwable cause) {
+    void unreadByNode(Throwable cause) {
         if (request.isStreaming()) {
             refused(cause);
         } else if (!released) {
             abandon();
-            isTooLate = true;
+            isUnreadByNode = true;
             done = true;
             caller.wake();
         }
@@ -312,19 +316,19 @@ final class Exchange implements Liveness.Reading {
     /** The request was certainly not carried out. */
     void refused(Throwable cause) {
         if (!released) {
-            fail(new Unreachable(what() + ": " + said(cause), cause));
+            fail(new Unreachable(what() + ": " + describe(cause), cause));
         }
     }
 
     /** The bytes that have arrived are no valid response. */
-    void garbled(Throwable cause) {
+    void malformed(Throwable cause) {
         if (released) {
             return;
         }
         var malformed =
                 new Malformed(what() + ": the response is malformed: " + cause.getMessage(), cause);
-        if (answered != null) {
-            cut(malformed);
+        if (receivedHeaders != null) {
+            abortResponse(malformed);
         } else {
             fail(malformed);
         }
@@ -333,33 +337,33 @@ final class Exchange implements Liveness.Reading {
     /** Whether the exchange has ended; ends it when it has taken too long. */
     boolean isOver(long nowNanos) {
         if (!done && leftNanos(nowNanos) <= 0) {
-            fail(limit.passed(what()));
+            fail(limit.timeoutError(what()));
         } else if (!done) {
-            lookAtNode(nowNanos);
+            checkNode(nowNanos);
         }
         return done;
     }
 
     /** Fails if the node is gone, or if it may be gone and the call can be retried elsewhere. */
-    private void lookAtNode(long nowNanos) {
+    private void checkNode(long nowNanos) {
         var doubt = node.liveness().doubt();
         if (doubt.isPresent()) {
-            if (doubt.get().isCertain() || limit.elsewhere().getAsBoolean()) {
+            if (doubt.get().isCertain() || limit.canFailOver().getAsBoolean()) {
                 fail(new Unknown(what() + ": " + doubt.get().reason() + consequence()));
             }
-        } else if (quietNanos(nowNanos) >= Probe.PATIENCE.toNanos()) {
+        } else if (quietNanos(nowNanos) >= Probe.SILENCE_THRESHOLD.toNanos()) {
             node.probe(nowNanos);
         }
     }
 
     private String consequence() {
-        return asked.idempotent() ? "" : "; the call may have been carried out";
+        return nodeRequest.idempotent() ? "" : "; the call may have been carried out";
     }
 
     /** For how long nothing has arrived on this connection. */
     private long quietNanos(long nowNanos) {
-        if (seat.heard != heardBefore) {
-            heardBefore = seat.heard;
+        if (pooled.receivedCount != receivedBefore) {
+            receivedBefore = pooled.receivedCount;
             quietSinceNanos = nowNanos;
         }
         return nowNanos - quietSinceNanos;
@@ -368,10 +372,10 @@ final class Exchange implements Liveness.Reading {
     /** Ends a response that is still being read, because no more of it will come. */
     @Override
     public void nodeIsGone(String reason) {
-        home.run(
+        loop.run(
                 () -> {
                     if (!released) {
-                        cut(new Unknown(what() + ": " + reason));
+                        abortResponse(new Unknown(what() + ": " + reason));
                     }
                 });
     }
@@ -381,7 +385,7 @@ final class Exchange implements Liveness.Reading {
         if (!request.isStreaming() || limit.ofCaller() || !opened) {
             return limit.leftNanos(nowNanos);
         }
-        return requestEnded ? endedNanos + patienceNanos - nowNanos : Long.MAX_VALUE;
+        return requestEnded ? endedNanos + timeoutNanos - nowNanos : Long.MAX_VALUE;
     }
 
     private String soFar() {
@@ -389,40 +393,40 @@ final class Exchange implements Liveness.Reading {
     }
 
     /** Describes a connection failure. A cause without a message means that it was closed. */
-    private String said(Throwable cause) {
+    private String describe(Throwable cause) {
         if (node.isClientClosed()) {
             return CLOSED_HERE;
         }
         if (cause.getMessage() != null) {
             return cause.getMessage();
         }
-        return seat.connection().isOpen() ? cause.toString() : "the node closed the connection";
+        return pooled.connection().isOpen() ? cause.toString() : "the node closed the connection";
     }
 
-    private void cut(ServiceException cause) {
+    private void abortResponse(ServiceException cause) {
         abandon();
         if (stream != null) {
-            stream.broken(node.ofNode(cause));
+            stream.broken(node.withOrigin(cause));
         } else {
-            finish(new NodeResponse.Cut(node.ofNode(cause)));
+            finish(new NodeResponse.Cut(node.withOrigin(cause)));
         }
     }
 
     private void fail(ServiceException cause) {
         abandon();
         if (!done) {
-            failure = node.ofNode(cause);
+            failure = node.withOrigin(cause);
             done = true;
             caller.wake();
         }
     }
 
     private void finish(NodeResponse.Content content) {
-        if (answered == null) {
+        if (receivedHeaders == null) {
             throw new IllegalStateException("finished before the response headers");
         }
         if (!done) {
-            response = new NodeResponse(node.label(), status, answered, content);
+            response = new NodeResponse(node.label(), status, receivedHeaders, content);
             done = true;
             caller.wake();
         }
@@ -432,9 +436,9 @@ final class Exchange implements Liveness.Reading {
     private void release(boolean reusable) {
         released();
         if (reusable) {
-            node.pool().give(seat);
+            node.pool().release(pooled);
         } else {
-            node.pool().drop(seat);
+            node.pool().drop(pooled);
         }
     }
 
@@ -445,15 +449,16 @@ final class Exchange implements Liveness.Reading {
                 connection.reset();
             }
             if (isSilent()) {
-                node.pool().retire(seat);
+                node.pool().retire(pooled);
             }
-            node.pool().drop(seat);
+            node.pool().drop(pooled);
         }
     }
 
     /** Whether the connection may be dead, so that no other call should be sent on it. */
     private boolean isSilent() {
-        return seat.heard == heardAtBegin && quietNanos(ticker.nanos()) >= Probe.PATIENCE.toNanos();
+        return pooled.receivedCount == receivedAtBegin
+                && quietNanos(ticker.nanos()) >= Probe.SILENCE_THRESHOLD.toNanos();
     }
 
     private void released() {
@@ -487,29 +492,29 @@ final class Exchange implements Liveness.Reading {
     }
 
     void send(byte[] piece) {
-        if (gathering.add(piece, piece.length)) {
-            home.run(this::sendGathered);
+        if (sendBuffer.add(piece, piece.length)) {
+            loop.run(this::sendGathered);
         }
     }
 
     private void sendGathered() {
-        for (var piece : gathering.take()) {
+        for (var piece : sendBuffer.take()) {
             sendOnLoop(Arrays.copyOf(piece.bytes(), piece.count()), false);
         }
     }
 
     void sendEnd() {
-        home.run(() -> sendOnLoop(new byte[0], true));
+        loop.run(() -> sendOnLoop(new byte[0], true));
     }
 
     /** The values cannot be sent: their source failed. */
     void unsendable(Throwable cause) {
-        home.run(() -> giveUp(new Cancelled(what() + ": the values to send failed", cause)));
+        loop.run(() -> giveUp(new Cancelled(what() + ": the values to send failed", cause)));
     }
 
     private void giveUp(Cancelled cause) {
-        if (answered != null && !released) {
-            cut(cause);
+        if (receivedHeaders != null && !released) {
+            abortResponse(cause);
         } else if (!released) {
             fail(cause);
         }
@@ -545,7 +550,7 @@ final class Exchange implements Liveness.Reading {
             pump(upload);
         } catch (RuntimeException | Error failure) {
             // The user's content failed, so the node would wait for the rest in vain.
-            home.run(this::abandon);
+            loop.run(this::abandon);
             throw failure;
         }
     }
@@ -557,16 +562,16 @@ final class Exchange implements Liveness.Reading {
         }
         try (var content = upload.opener().get()) {
             var size = upload.size();
-            var handed = 0L;
-            while (handed < size && !done) {
-                var chunk = content.readNBytes((int) Math.min(size - handed, UPLOAD_CHUNK_BYTES));
+            var queued = 0L;
+            while (queued < size && !done) {
+                var chunk = content.readNBytes((int) Math.min(size - queued, UPLOAD_CHUNK_BYTES));
                 if (chunk.length == 0) {
                     throw new IOException("the upload is shorter than its size says");
                 }
-                handed += chunk.length;
-                var isLast = handed == size;
-                home.run(() -> sendOnLoop(chunk, isLast));
-                awaitSent(handed - UPLOAD_WINDOW_BYTES);
+                queued += chunk.length;
+                var isLast = queued == size;
+                loop.run(() -> sendOnLoop(chunk, isLast));
+                awaitSent(queued - UPLOAD_WINDOW_BYTES);
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(what() + ": the upload cannot be read", unreadable);

@@ -33,14 +33,14 @@ final class Gzip {
             return whole;
         }
         try (var in = new GZIPInputStream(new ByteArrayInputStream(whole.bytes()))) {
-            var bytes = in.readNBytes(limits.answerBytesMax() + 1);
-            return bytes.length <= limits.answerBytesMax()
+            var bytes = in.readNBytes(limits.responseBytesMax() + 1);
+            return bytes.length <= limits.responseBytesMax()
                     ? new NodeResponse.Whole(bytes, whole.encoding(), whole.trailers())
                     : new NodeResponse.Cut(
                             new Malformed(
                                     response.node()
                                             + ": the decompressed response is larger than "
-                                            + limits.answerMax()));
+                                            + limits.responseLimitText()));
         } catch (IOException broken) {
             return new NodeResponse.Cut(new Malformed(response.node() + ": no valid gzip", broken));
         }

@@ -32,26 +32,26 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
 
     private static final Logger LOG = System.getLogger(Http1ClientConnection.class.getName());
 
-    private final ClientLoop home;
+    private final ClientLoop loop;
     private final Channel channel;
     private final boolean isSecure;
     private final DirectRequests direct;
     private final ResponseDecoder decoder = new ResponseDecoder();
     private @Nullable Exchange exchange;
     private @Nullable Throwable cause;
-    private boolean endWasSaid;
+    private boolean hasCloseNotify;
     private boolean isChunked;
 
-    Http1ClientConnection(ClientLoop home, Channel channel, boolean isSecure) {
-        this.home = home;
+    Http1ClientConnection(ClientLoop loop, Channel channel, boolean isSecure) {
+        this.loop = loop;
         this.channel = channel;
         this.isSecure = isSecure;
         this.direct = new DirectRequests(channel, isSecure);
     }
 
     @Override
-    public ClientLoop home() {
-        return home;
+    public ClientLoop loop() {
+        return loop;
     }
 
     @Override
@@ -65,16 +65,16 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public void carry(Exchange next) {
+    public void start(Exchange next) {
         if (!channel.isActive()) {
-            next.tooLate(new ClosedChannelException());
+            next.unreadByNode(new ClosedChannelException());
             return;
         }
         direct.takeOver();
         begin(next);
         var request = next.request();
-        var out = channel.alloc().directBuffer(home.encoder().headBytes() + request.body().length);
-        home.encoder().head(out, request);
+        var out = channel.alloc().directBuffer(loop.encoder().headBytes() + request.body().length);
+        loop.encoder().head(out, request);
         out.writeBytes(request.body());
         channel.writeAndFlush(out, channel.voidPromise());
     }
@@ -83,7 +83,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         exchange = next;
         isChunked = next.request().bodyBytes() == HeadWriter.CHUNKED;
         decoder.begin(next.request().method());
-        next.carriedBy(this);
+        next.attach(this);
     }
 
     /** The running exchange, including one whose caller has sent the request by itself. */
@@ -96,8 +96,8 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public void whenSpent(Runnable told) {
-        channel.closeFuture().addListener(closed -> told.run());
+    public void onUnusable(Runnable callback) {
+        channel.closeFuture().addListener(closed -> callback.run());
     }
 
     @Override
@@ -149,7 +149,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         try {
             decode(in);
         } catch (Fault malformed) {
-            garbled(malformed);
+            malformed(malformed);
         } catch (RuntimeException defect) {
             LOG.log(Level.ERROR, "reading a response failed unexpectedly", defect);
             cause = defect;
@@ -163,7 +163,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         var current = current();
         while (current != null && current == exchange) {
             switch (decoder.next(in)) {
-                case HEAD -> current.head(decoder.status(), decoder.fields());
+                case HEAD -> current.onHeaders(decoder.status(), decoder.headers());
                 case CONTENT -> current.content(in, decoder.contentBytes());
                 case END -> ended(current, !in.isReadable() && decoder.keepsConnection());
                 case MORE -> {
@@ -185,19 +185,19 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         current.end(isReusable);
     }
 
-    private void garbled(Fault malformed) {
+    private void malformed(Fault malformed) {
         var current = exchange;
         exchange = null;
         channel.close();
         if (current != null) {
-            current.garbled(malformed);
+            current.malformed(malformed);
         }
     }
 
     /** Records the TLS closing alert; without it the response may be truncated. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        endWasSaid |= event instanceof SslCloseCompletionEvent end && end.isSuccess();
+        hasCloseNotify |= event instanceof SslCloseCompletionEvent end && end.isSuccess();
     }
 
     @Override
@@ -217,7 +217,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
             current.broken(cause);
         } else if (!decoder.endsWithConnection()) {
             current.broken(new ClosedChannelException());
-        } else if (isSecure && !endWasSaid) {
+        } else if (isSecure && !hasCloseNotify) {
             current.broken(new EOFException("the connection was cut"));
         } else {
             current.end(false);

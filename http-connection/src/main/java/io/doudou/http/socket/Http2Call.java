@@ -5,7 +5,7 @@ import static io.doudou.http.socket.ResponseDecoder.malformed;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.loop.Http2Causes;
-import io.doudou.http.wire.Http2Fields;
+import io.doudou.http.wire.Http2HeaderCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,7 +41,7 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     private final Exchange exchange;
     private final Http2ClientConnection connection;
     private @Nullable Channel channel;
-    private boolean answered;
+    private boolean hasResponseHeaders;
     private boolean over;
     private boolean isResetByCodec;
     private int interims;
@@ -67,34 +67,34 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     void begin() {
         var body = exchange.request().body();
         var isBare = body.length == 0 && !exchange.request().isUpload();
-        exchange.carriedBy(this);
+        exchange.attach(this);
         channel()
-                .write(new DefaultHttp2HeadersFrame(head(), isBare))
-                .addListener(this::headWritten);
+                .write(new DefaultHttp2HeadersFrame(requestHeaders(), isBare))
+                .addListener(this::headersWritten);
         if (body.length > 0) {
             channel().write(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), true));
         }
         connection.flushSoon();
     }
 
-    private Http2Headers head() {
+    private Http2Headers requestHeaders() {
         var request = exchange.request();
         var address = request.address();
-        var head =
+        var headers =
                 new DefaultHttp2Headers(false)
                         .method(request.method())
                         .scheme(address.secure() ? "https" : "http")
                         .authority(address.authority())
                         .path(request.target());
-        Http2Fields.write(request.fields(), head);
+        Http2HeaderCodec.write(request.headers(), headers);
         if (request.bodyBytes() >= 0) {
-            head.add("content-length", Long.toString(request.bodyBytes()));
+            headers.add("content-length", Long.toString(request.bodyBytes()));
         }
-        return head;
+        return headers;
     }
 
     /** The node has not seen a stream that could not be opened. */
-    private void headWritten(Future<? super Void> written) {
+    private void headersWritten(Future<? super Void> written) {
         if (!written.isSuccess()) {
             over = true;
             exchange.refused(written.cause());
@@ -143,7 +143,7 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
                 read(frame);
             }
         } catch (Fault malformed) {
-            exchange.garbled(malformed);
+            exchange.malformed(malformed);
         } finally {
             ReferenceCountUtil.release(frame);
         }
@@ -159,26 +159,26 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
 
     /** The second block of headers is the trailers: they end the body. */
     private void headers(Http2HeadersFrame frame) {
-        if (!answered) {
+        if (!hasResponseHeaders) {
             var status = status(frame.headers());
             if (status < 200) {
                 interim(frame.isEndStream());
                 return;
             }
-            answered = true;
-            exchange.head(status, fields(frame));
+            hasResponseHeaders = true;
+            exchange.onHeaders(status, toHeaderList(frame));
         } else {
-            exchange.trailers(fields(frame));
+            exchange.trailers(toHeaderList(frame));
         }
         if (frame.isEndStream()) {
             end();
         }
     }
 
-    private static HeaderList fields(Http2HeadersFrame frame) {
-        var fields = new HeaderList();
-        Http2Fields.read(frame.headers(), fields, ResponseDecoder.HEADER_COUNT_MAX);
-        return fields;
+    private static HeaderList toHeaderList(Http2HeadersFrame frame) {
+        var headers = new HeaderList();
+        Http2HeaderCodec.read(frame.headers(), headers, ResponseDecoder.HEADER_COUNT_MAX);
+        return headers;
     }
 
     private void interim(boolean isEnd) {
@@ -197,7 +197,7 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     }
 
     private void data(Http2DataFrame frame) {
-        if (!answered) {
+        if (!hasResponseHeaders) {
             throw malformed("It has a body but no headers.");
         }
         var in = frame.content();
@@ -219,17 +219,17 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         try {
             if (!over) {
-                told(event);
+                onEvent(event);
             }
         } finally {
             ReferenceCountUtil.release(event);
         }
     }
 
-    private void told(Object event) {
+    private void onEvent(Object event) {
         switch (event) {
             case Http2ResetFrame reset -> resetBy(reset.errorCode());
-            case Http2GoAwayFrame unseen -> leftBehind();
+            case Http2GoAwayFrame unseen -> onGoAway();
             default -> {}
         }
     }
@@ -237,16 +237,16 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     /** REFUSED_STREAM means that the node has done nothing for the request (RFC 9113, 8.7). */
     private void resetBy(long error) {
         over = true;
-        var said = new IOException("the node reset the stream with error " + error);
+        var cause = new IOException("the node reset the stream with error " + error);
         if (error == Http2Error.REFUSED_STREAM.code()) {
-            exchange.refused(said);
+            exchange.refused(cause);
         } else {
-            exchange.broken(said);
+            exchange.broken(cause);
         }
     }
 
     /** The node is closing, and did not process this stream (RFC 9113, 6.8). */
-    private void leftBehind() {
+    private void onGoAway() {
         over = true;
         exchange.refused(new IOException("the node is going away"));
         channel().close();

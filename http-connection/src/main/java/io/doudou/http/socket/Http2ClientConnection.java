@@ -33,7 +33,7 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
     /** The most exchanges at a time, if the node allows as many. */
     static final int STREAMS_MAX = 100;
 
-    private final ClientLoop home;
+    private final ClientLoop loop;
     private final Channel channel;
     private final Http2Flushes flushes;
     private final Consumer<ClientConnection> ready;
@@ -41,12 +41,12 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
     private int streams;
 
     // Guarded by this, because the pool calls from any thread.
-    private boolean spent;
-    private @Nullable Runnable whenSpent;
+    private boolean unusable;
+    private @Nullable Runnable onUnusable;
 
     private Http2ClientConnection(
-            ClientLoop home, Channel channel, Consumer<ClientConnection> ready) {
-        this.home = home;
+            ClientLoop loop, Channel channel, Consumer<ClientConnection> ready) {
+        this.loop = loop;
         this.channel = channel;
         this.flushes = new Http2Flushes(channel);
         this.ready = ready;
@@ -57,22 +57,22 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
      *
      * @param ready called when the node has announced how many streams it allows
      */
-    static void install(ClientLoop home, Channel channel, Consumer<ClientConnection> ready) {
+    static void install(ClientLoop loop, Channel channel, Consumer<ClientConnection> ready) {
         var settings =
                 Http2Settings.defaultSettings()
                         .pushEnabled(false)
                         .maxHeaderListSize(ResponseDecoder.HEADER_BYTES_MAX);
-        var connection = new Http2ClientConnection(home, channel, ready);
+        var connection = new Http2ClientConnection(loop, channel, ready);
         channel.pipeline()
                 .addLast(Http2Causes.network())
                 .addLast(Http2FrameCodecBuilder.forClient().initialSettings(settings).build())
-                .addLast(new Http2MultiplexHandler(new Unasked()))
+                .addLast(new Http2MultiplexHandler(new PushRejector()))
                 .addLast(connection);
     }
 
     @Override
-    public ClientLoop home() {
-        return home;
+    public ClientLoop loop() {
+        return loop;
     }
 
     @Override
@@ -81,9 +81,9 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
     }
 
     @Override
-    public void carry(Exchange exchange) {
-        if (isSpent()) {
-            exchange.tooLate(new ClosedChannelException());
+    public void start(Exchange exchange) {
+        if (isUnusable()) {
+            exchange.unreadByNode(new ClosedChannelException());
             return;
         }
         var stream = new Http2Call(exchange, this);
@@ -111,7 +111,7 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
     /** Called when a stream has been closed. */
     void streamClosed() {
         streams--;
-        if (streams == 0 && isSpent()) {
+        if (streams == 0 && isUnusable()) {
             channel.close();
         }
     }
@@ -127,29 +127,29 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
     }
 
     @Override
-    public void whenSpent(Runnable told) {
+    public void onUnusable(Runnable callback) {
         boolean already;
         synchronized (this) {
-            already = spent;
-            whenSpent = told;
+            already = unusable;
+            onUnusable = callback;
         }
         if (already) {
-            told.run();
+            callback.run();
         }
     }
 
-    private synchronized boolean isSpent() {
-        return spent;
+    private synchronized boolean isUnusable() {
+        return unusable;
     }
 
-    private void spend() {
-        Runnable told;
+    private void markUnusable() {
+        Runnable callback;
         synchronized (this) {
-            told = spent ? null : whenSpent;
-            spent = true;
+            callback = unusable ? null : onUnusable;
+            unusable = true;
         }
-        if (told != null) {
-            told.run();
+        if (callback != null) {
+            callback.run();
         }
     }
 
@@ -182,7 +182,7 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
 
     /** Sends no further requests here; running ones may finish (RFC 9113, 6.8). */
     private void goAway() {
-        spend();
+        markUnusable();
         if (streams == 0) {
             channel.close();
         }
@@ -190,18 +190,18 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter implement
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        spend();
+        markUnusable();
         Http2Causes.end(channel, cause);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        spend();
+        markUnusable();
         context.fireChannelInactive();
     }
 
     /** Nodes open no streams, because server push is switched off. */
-    private static final class Unasked extends ChannelInitializer<Channel> {
+    private static final class PushRejector extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel stream) {
             stream.close();

@@ -60,7 +60,7 @@ final class ItemPump {
 
     private void send(InputStream content) throws IOException, InterruptedException {
         var buffer = new byte[READ_BYTES];
-        var handed = 0L;
+        var queued = 0L;
         while (!exchange.isReleased()) {
             var count = content.read(buffer);
             if (count < 0) {
@@ -68,8 +68,8 @@ final class ItemPump {
                 return;
             }
             exchange.send(Arrays.copyOf(buffer, count));
-            handed += count;
-            var mark = handed - Exchange.UPLOAD_WINDOW_BYTES;
+            queued += count;
+            var mark = queued - Exchange.UPLOAD_WINDOW_BYTES;
             waiting.until(() -> exchange.sentBytes() >= mark);
         }
     }

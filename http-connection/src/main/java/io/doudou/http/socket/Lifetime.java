@@ -21,7 +21,7 @@ public record Lifetime(Duration ageMax, int usesMax) {
     static final Lifetime ONE_CALL = new Lifetime(ENDLESS.ageMax, 1);
 
     /** The number of different lifetimes among connections that were opened together. */
-    private static final int AGES = 16;
+    private static final int JITTER_STEPS = 16;
 
     /** A lifetime without a limit on the number of calls. */
     public static Lifetime of(Duration ageMax) {
@@ -32,8 +32,8 @@ public record Lifetime(Duration ageMax, int usesMax) {
      * By how much the lifetime of the n-th connection is shorter than {@link #ageMax}: up to a
      * fifth, so that connections that were opened together do not all end together.
      */
-    long lessNanos(int n) {
-        return ageMax.toNanos() / 5 / AGES * (n % AGES);
+    long jitterNanos(int n) {
+        return ageMax.toNanos() / 5 / JITTER_STEPS * (n % JITTER_STEPS);
     }
 
     boolean isOver(long ageNanos, int uses) {

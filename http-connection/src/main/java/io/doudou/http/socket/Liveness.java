@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Whether a node is alive, according to its registry and its responses. Calls that wait for a
- * response check this every {@link ClientLoop#ROUND}. Thread-safe.
+ * response check this every {@link ClientLoop#CHECK_INTERVAL}. Thread-safe.
  */
 final class Liveness {
 
@@ -22,7 +22,7 @@ final class Liveness {
     record Doubt(boolean isCertain, String reason) {}
 
     /** The result of a {@link Probe}. */
-    enum Finding {
+    enum ProbeResult {
         RESPONDS,
         /** Connections can be opened, but no response arrives. */
         SILENT,
@@ -31,7 +31,7 @@ final class Liveness {
     }
 
     /** A response that is read for as long as the node sends. */
-    interface Reading {
+    interface ActiveReader {
 
         /**
          * The node will send nothing more. May be called more than once.
@@ -41,16 +41,16 @@ final class Liveness {
         void nodeIsGone(String reason);
     }
 
-    private final Set<Reading> readings = ConcurrentHashMap.newKeySet();
+    private final Set<ActiveReader> readers = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
     private Sighting.Status status = Sighting.Status.ALIVE;
-    private Finding finding = Finding.RESPONDS;
+    private ProbeResult probeResult = ProbeResult.RESPONDS;
 
     private volatile Optional<Doubt> doubt = Optional.empty();
 
-    /** Whether there was a response since the last {@link #listen}. */
-    private volatile boolean isHeard = true;
+    /** Whether there was a response since the last {@link #resetResponded}. */
+    private volatile boolean hasResponded = true;
 
     /** The reason not to wait for the node; empty while it is believed to be alive. */
     Optional<Doubt> doubt() {
@@ -58,68 +58,68 @@ final class Liveness {
     }
 
     /** Notifies a reader when the node is gone, until it has {@linkplain #ended ended}. */
-    void began(Reading reading) {
-        readings.add(reading);
-        tell();
+    void began(ActiveReader reader) {
+        readers.add(reader);
+        notifyReaders();
     }
 
-    void ended(Reading reading) {
-        readings.remove(reading);
+    void ended(ActiveReader reader) {
+        readers.remove(reader);
     }
 
     /** Notes the status in the registry, perhaps the last one before the node was removed there. */
     void registered(Sighting.Status now) {
         synchronized (this) {
             status = now;
-            doubt = concluded();
+            doubt = computeDoubt();
         }
-        tell();
+        notifyReaders();
     }
 
     /** Notes the result of a probe. */
-    void found(Finding now) {
+    void probed(ProbeResult now) {
         synchronized (this) {
-            finding = now;
-            doubt = concluded();
+            probeResult = now;
+            doubt = computeDoubt();
         }
-        tell();
+        notifyReaders();
     }
 
     /** Notes that a connection was opened for a call, so that the node is not cut off. */
     void connected() {
         synchronized (this) {
-            if (finding == Finding.CUT_OFF) {
-                finding = Finding.SILENT;
-                doubt = concluded();
+            if (probeResult == ProbeResult.CUT_OFF) {
+                probeResult = ProbeResult.SILENT;
+                doubt = computeDoubt();
             }
         }
     }
 
     /** Notes that part of a response has arrived, on any connection. */
-    void heard() {
+    void noteResponse() {
         // It is nearly always set already, and reading it does not slow other threads down.
-        if (!isHeard) {
-            isHeard = true;
-            found(Finding.RESPONDS);
+        if (!hasResponded) {
+            hasResponded = true;
+            probed(ProbeResult.RESPONDS);
         }
     }
 
     /** Forgets earlier responses, to wait for the next one. */
-    void listen() {
-        isHeard = false;
+    void resetResponded() {
+        hasResponded = false;
     }
 
-    boolean isHeard() {
-        return isHeard;
+    boolean hasResponded() {
+        return hasResponded;
     }
 
-    private void tell() {
+    private void notifyReaders() {
         doubt.filter(Doubt::isCertain)
-                .ifPresent(sure -> readings.forEach(reading -> reading.nodeIsGone(sure.reason())));
+                .ifPresent(sure -> readers.forEach(reader -> reader.nodeIsGone(sure.reason())));
     }
 
-    private Optional<Doubt> concluded() {
-        var isSilent = finding != Finding.RESPONDS;
+    private Optional<Doubt> computeDoubt() {
+        var isSilent = probeResult != ProbeResult.RESPONDS;
         if (status == Sighting.Status.DEAD) {
             return Optional.of(new Doubt(true, "the registry says that the node is dead"));
         }
@@ -127,7 +127,7 @@ final class Liveness {
             return Optional.of(
                     new Doubt(true, "the node is no longer registered and does not respond"));
         }
-        if (finding == Finding.CUT_OFF) {
+        if (probeResult == ProbeResult.CUT_OFF) {
             return Optional.of(new Doubt(true, "no connection to the node can be opened"));
         }
         if (isSilent) {

@@ -63,7 +63,7 @@ public final class MessageTransport implements NodeTransport {
             throw new Unreachable(what + ": " + refused.getMessage(), refused);
         } catch (Unknown unanswered) {
             throw limit.leftNanos(ticker.nanos()) <= 0
-                    ? limit.passed(what)
+                    ? limit.timeoutError(what)
                     : new Unknown(what + ": " + unanswered.getMessage(), unanswered);
         } finally {
             waiters.remove(waiter);

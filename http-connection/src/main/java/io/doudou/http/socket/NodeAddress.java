@@ -45,7 +45,7 @@ public record NodeAddress(
 
     /** The {@code Host} header: {@code 10.0.0.5:6060}, without the scheme's default port. */
     public String authority() {
-        return port == (secure ? 443 : 80) ? shownHost() : shownHost() + ":" + port;
+        return port == (secure ? 443 : 80) ? urlHost() : urlHost() + ":" + port;
     }
 
     /** The same node, reached through a proxy. */
@@ -64,12 +64,12 @@ public record NodeAddress(
     }
 
     /** The address for the proxy's {@code CONNECT}: always with a port. */
-    String tunnelled() {
-        return shownHost() + ":" + port;
+    String connectTarget() {
+        return urlHost() + ":" + port;
     }
 
     /** Whether requests go to the proxy in absolute form, instead of through a tunnel. */
-    boolean isAskedOfProxy() {
+    boolean usesAbsoluteForm() {
         return proxy != null && !secure && !isHttp2;
     }
 
@@ -85,11 +85,11 @@ public record NodeAddress(
 
     @Override
     public String toString() {
-        return (secure ? "https://" : "http://") + shownHost() + ":" + port + root;
+        return (secure ? "https://" : "http://") + urlHost() + ":" + port + root;
     }
 
     /** The host as written in a URL: IPv6 in brackets. */
-    String shownHost() {
+    String urlHost() {
         return host.contains(":") ? "[" + host + "]" : host;
     }
 

@@ -31,7 +31,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
      * close idle connections after five seconds, and new ones without any request after ten at the
      * latest.
      */
-    private static final Duration SILENT_MAX = Duration.ofSeconds(4);
+    private static final Duration IDLE_MAX = Duration.ofSeconds(4);
 
     private final Dialer dialer;
     private final String service;
@@ -62,7 +62,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
         this.authority = address.authority();
         this.limits = limits;
         this.ticker = ticker;
-        var lifetime = address.isAskedOfProxy() ? Lifetime.ONE_CALL : limits.lifetime();
+        var lifetime = address.usesAbsoluteForm() ? Lifetime.ONE_CALL : limits.lifetime();
         this.pool = new Pool<>(label(), limits.connectionsMax(), lifetime, this, ticker);
         this.nextProbeNanos = ticker.nanos();
     }
@@ -74,33 +74,34 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
      */
     public NodeResponse send(NodeRequest request, TimeLimit limit, NodeResponse.Shape shape) {
         for (int i = 0; i < CONNECTIONS_TRIED_MAX; i++) {
-            var response = exchange(seat(request, limit), request, shape, limit).run();
+            var response = exchange(acquire(request, limit), request, shape, limit).run();
             if (response.isPresent()) {
                 return Gzip.decompressed(response.get(), limits);
             }
         }
-        throw ofNode(new Unreachable(label + " ends each connection before a request can be sent"));
+        throw withOrigin(
+                new Unreachable(label + " ends each connection before a request can be sent"));
     }
 
     private Exchange exchange(
-            Pool.Seat<ClientConnection> seat,
+            Pool.PooledConnection<ClientConnection> pooled,
             NodeRequest request,
             NodeResponse.Shape shape,
             TimeLimit limit) {
         try {
-            return new Exchange(this, seat, request, shape, limit, ticker);
+            return new Exchange(this, pooled, request, shape, limit, ticker);
         } catch (RuntimeException cannotBeSent) {
-            pool.give(seat);
+            pool.release(pooled);
             throw cannotBeSent;
         }
     }
 
-    private Pool.Seat<ClientConnection> seat(NodeRequest request, TimeLimit limit) {
+    private Pool.PooledConnection<ClientConnection> acquire(NodeRequest request, TimeLimit limit) {
         var acquireEnd = ticker.nanos() + limits.acquireTimeout().toNanos();
         var end = limit.endNanos() - acquireEnd < 0 ? limit.endNanos() : acquireEnd;
-        var silentNanosMax = request.idempotent() ? Long.MAX_VALUE : SILENT_MAX.toNanos();
+        var idleNanosMax = request.idempotent() ? Long.MAX_VALUE : IDLE_MAX.toNanos();
         try {
-            return pool.take(dialer.homes().on(LoopThread.carrier()), end, silentNanosMax);
+            return pool.acquire(dialer.loops().on(LoopThread.carrier()), end, idleNanosMax);
         } catch (ServiceException noConnection) {
             // If no connection could be opened, the failure already names the node; otherwise the
             // node is not to blame.
@@ -113,7 +114,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
     }
 
     /** Sets this node as the origin of a failure. */
-    <T extends ServiceException> T ofNode(T failure) {
+    <T extends ServiceException> T withOrigin(T failure) {
         failure.initOrigin(service, address.toString());
         return failure;
     }
@@ -153,8 +154,8 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
                         limits.connectTimeout(),
                         limits.connectTimeout(),
                         limits.idleTimeout(),
-                        limits.answerBytesMax(),
-                        limits.answerSetting(),
+                        limits.responseBytesMax(),
+                        limits.responseSetting(),
                         Lifetime.ENDLESS);
         try (var node = new NodeConnections(dialer, service, address.atRoot(), one, ticker)) {
             new Probe(node, liveness, ticker).run(() -> !dialer.isClosed() && !pool.isOver());
@@ -215,19 +216,21 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
 
     @Override
     public void open(
-            @Nullable Object home,
-            Consumer<Pool.Opened<ClientConnection>> good,
-            Consumer<ServiceException> bad) {
-        var at = home instanceof ClientLoop wanted ? wanted : dialer.homes().any();
+            @Nullable Object loop,
+            Consumer<Pool.Opened<ClientConnection>> onSuccess,
+            Consumer<ServiceException> onFailure) {
+        var clientLoop = loop instanceof ClientLoop wanted ? wanted : dialer.loops().any();
         dialer.dial(
                 label,
                 address,
-                at,
+                clientLoop,
                 connection -> {
                     liveness.connected();
-                    good.accept(opened(connection));
+                    onSuccess.accept(opened(connection));
                 },
-                failure -> bad.accept(dialer.isClosed() ? closed(failure) : ofNode(failure)));
+                failure ->
+                        onFailure.accept(
+                                dialer.isClosed() ? closed(failure) : withOrigin(failure)));
     }
 
     private Unreachable closed(Unreachable failure) {
@@ -235,12 +238,12 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
     }
 
     private static Pool.Opened<ClientConnection> opened(ClientConnection connection) {
-        return new Pool.Opened<>(connection, connection.home(), connection.capacity());
+        return new Pool.Opened<>(connection, connection.loop(), connection.capacity());
     }
 
     @Override
-    public void whenSpent(ClientConnection connection, Runnable told) {
-        connection.whenSpent(told);
+    public void onUnusable(ClientConnection connection, Runnable callback) {
+        connection.onUnusable(callback);
     }
 
     @Override

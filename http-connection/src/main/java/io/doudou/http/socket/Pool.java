@@ -32,12 +32,17 @@ final class Pool<C> implements AutoCloseable {
         /**
          * Starts to open a connection and returns at once; later calls one of the two consumers.
          *
-         * @param home the preferred event loop; null if any will do
+         * @param loop the preferred event loop; null if any will do
          */
-        void open(@Nullable Object home, Consumer<Opened<C>> good, Consumer<ServiceException> bad);
+        void open(
+                @Nullable Object loop,
+                Consumer<Opened<C>> onSuccess,
+                Consumer<ServiceException> onFailure);
 
-        /** Calls {@code told} when the connection can serve no further request, for any reason. */
-        void whenSpent(C connection, Runnable told);
+        /**
+         * Calls {@code callback} when the connection can serve no further request, for any reason.
+         */
+        void onUnusable(C connection, Runnable callback);
 
         /** Closes a connection. Idempotent. */
         void close(C connection);
@@ -46,15 +51,15 @@ final class Pool<C> implements AutoCloseable {
     /**
      * A connection that has been opened.
      *
-     * @param home the event loop of the connection
+     * @param loop the event loop of the connection
      * @param capacity how many callers it serves at a time
      */
-    record Opened<C>(C connection, Object home, int capacity) {}
+    record Opened<C>(C connection, Object loop, int capacity) {}
 
     /** A connection and its place in the pool. Its fields are guarded by the pool. */
-    static final class Seat<C> {
+    static final class PooledConnection<C> {
         private final C connection;
-        private final Object home;
+        private final Object loop;
         private final int capacity;
         private final long openedNanos;
         private int used;
@@ -65,14 +70,14 @@ final class Pool<C> implements AutoCloseable {
         private boolean retired;
 
         /** Counts received parts of responses; confined to the connection's event loop. */
-        int heard;
+        int receivedCount;
 
         /**
          * @param openedNanos the beginning of its lifetime
          */
-        private Seat(Opened<C> opened, long openedNanos) {
+        private PooledConnection(Opened<C> opened, long openedNanos) {
             this.connection = opened.connection();
-            this.home = opened.home();
+            this.loop = opened.loop();
             this.capacity = opened.capacity();
             this.openedNanos = openedNanos;
         }
@@ -90,8 +95,8 @@ final class Pool<C> implements AutoCloseable {
 
     // Connections that can take another caller, the last used one at the end, so that as few as
     // possible stay in use.
-    private final List<Seat<C>> free = new ArrayList<>();
-    private final Deque<Ticket<C>> waiting = new ArrayDeque<>();
+    private final List<PooledConnection<C>> free = new ArrayList<>();
+    private final Deque<PoolWaiter<C>> waiting = new ArrayDeque<>();
     private int connections;
     private int openedBefore;
     private boolean closed;
@@ -115,14 +120,14 @@ final class Pool<C> implements AutoCloseable {
     /**
      * Takes a connection, and waits until there is one.
      *
-     * @param home the preferred event loop
+     * @param loop the preferred event loop
      * @param endNanos when to give up
      * @throws Unreachable when no connection could be opened or became free in time, when too many
      *     callers wait, or when the pool is closed
      * @throws InterruptedException when the thread is interrupted
      */
-    Seat<C> take(@Nullable Object home, long endNanos) throws InterruptedException {
-        return take(home, endNanos, Long.MAX_VALUE);
+    PooledConnection<C> acquire(@Nullable Object loop, long endNanos) throws InterruptedException {
+        return acquire(loop, endNanos, Long.MAX_VALUE);
     }
 
     /**
@@ -130,45 +135,45 @@ final class Pool<C> implements AutoCloseable {
      * them, and a request that is sent meanwhile is lost. Multiplexed connections are exempt,
      * because their protocol reports which requests were not read.
      *
-     * @param silentNanosMax the longest time since the connection was opened or received a response
+     * @param idleNanosMax the longest time since the connection was opened or received a response
      */
-    Seat<C> take(@Nullable Object home, long endNanos, long silentNanosMax)
+    PooledConnection<C> acquire(@Nullable Object loop, long endNanos, long idleNanosMax)
             throws InterruptedException {
-        var ticket = new Ticket<C>(home, ticker);
+        var waiter = new PoolWaiter<C>(loop, ticker);
         boolean open;
         while (true) {
-            Seat<C> seat;
+            PooledConnection<C> pooled;
             synchronized (this) {
-                seat = freeSeat(home);
-                if (seat == null) {
-                    enqueue(ticket);
+                pooled = findFree(loop);
+                if (pooled == null) {
+                    enqueue(waiter);
                     open = reserve();
                     break;
                 }
-                if (!isWorn(seat) && !isSilent(seat, silentNanosMax)) {
-                    return seat;
+                if (!isExpired(pooled) && !isIdleTooLong(pooled, idleNanosMax)) {
+                    return pooled;
                 }
-                seat.retired = true;
+                pooled.retired = true;
             }
-            give(seat);
+            release(pooled);
         }
         if (open) {
-            openFor(ticket);
+            openFor(waiter);
         }
-        return awaited(ticket, endNanos);
+        return awaited(waiter, endNanos);
     }
 
-    private boolean isSilent(Seat<C> seat, long nanosMax) {
+    private boolean isIdleTooLong(PooledConnection<C> pooled, long nanosMax) {
         return nanosMax != Long.MAX_VALUE
-                && seat.capacity == 1
-                && ticker.nanos() - seat.idleSinceNanos > nanosMax;
+                && pooled.capacity == 1
+                && ticker.nanos() - pooled.idleSinceNanos > nanosMax;
     }
 
-    private void enqueue(Ticket<C> ticket) {
+    private void enqueue(PoolWaiter<C> waiter) {
         if (closed || waiting.size() >= WAITING_MAX) {
             throw refused();
         }
-        waiting.addLast(ticket);
+        waiting.addLast(waiter);
     }
 
     /** Whether a caller would have to wait now. */
@@ -177,22 +182,22 @@ final class Pool<C> implements AutoCloseable {
     }
 
     /** Returns a usable connection to the pool, which closes it if its lifetime is over. */
-    void give(Seat<C> seat) {
+    void release(PooledConnection<C> pooled) {
         boolean isLast;
         synchronized (this) {
-            seat.used--;
-            seat.uses++;
-            var isOver = closed || isWorn(seat);
-            isLast = isOver && seat.used == 0;
+            pooled.used--;
+            pooled.uses++;
+            var isOver = closed || isExpired(pooled);
+            isLast = isOver && pooled.used == 0;
             if (isOver) {
-                unlist(seat);
-            } else if (!seat.lost) {
-                handOut(seat);
+                unlist(pooled);
+            } else if (!pooled.lost) {
+                handOut(pooled);
             }
         }
         if (isLast) {
-            lost(seat);
-            connector.close(seat.connection);
+            lost(pooled);
+            connector.close(pooled.connection);
         }
     }
 
@@ -200,12 +205,12 @@ final class Pool<C> implements AutoCloseable {
      * Returns a connection whose exchange was broken off, and closes it. A multiplexed connection
      * stays in use, because only one of its streams has ended.
      */
-    void drop(Seat<C> seat) {
-        if (seat.capacity > 1) {
-            give(seat);
+    void drop(PooledConnection<C> pooled) {
+        if (pooled.capacity > 1) {
+            release(pooled);
         } else {
-            lost(seat);
-            connector.close(seat.connection);
+            lost(pooled);
+            connector.close(pooled.connection);
         }
     }
 
@@ -213,16 +218,16 @@ final class Pool<C> implements AutoCloseable {
      * Gives a connection to no further callers, because nothing arrives on it. It is closed when
      * its present callers have returned it.
      */
-    synchronized void retire(Seat<C> seat) {
-        seat.retired = true;
-        unlist(seat);
+    synchronized void retire(PooledConnection<C> pooled) {
+        pooled.retired = true;
+        unlist(pooled);
     }
 
     /** Removes a connection that can serve nothing more. Idempotent. */
-    void lost(Seat<C> seat) {
-        Ticket<C> next;
+    void lost(PooledConnection<C> pooled) {
+        PoolWaiter<C> next;
         synchronized (this) {
-            next = forget(seat);
+            next = forget(pooled);
         }
         if (next != null) {
             openFor(next);
@@ -231,12 +236,12 @@ final class Pool<C> implements AutoCloseable {
 
     /** Closes connections unused since {@code sinceNanos} or beyond their lifetime. */
     void closeIdle(long sinceNanos) {
-        var old = new ArrayList<Seat<C>>();
+        var old = new ArrayList<PooledConnection<C>>();
         synchronized (this) {
-            for (var seat : free) {
-                var isIdle = seat.idleSinceNanos - sinceNanos < 0;
-                if (seat.used == 0 && (isIdle || isWorn(seat))) {
-                    old.add(seat);
+            for (var pooled : free) {
+                var isIdle = pooled.idleSinceNanos - sinceNanos < 0;
+                if (pooled.used == 0 && (isIdle || isExpired(pooled))) {
+                    old.add(pooled);
                 }
             }
         }
@@ -259,52 +264,52 @@ final class Pool<C> implements AutoCloseable {
      */
     @Override
     public void close() {
-        List<Seat<C>> all;
+        List<PooledConnection<C>> all;
         synchronized (this) {
             closed = true;
             all = List.copyOf(free);
-            waiting.forEach(ticket -> ticket.fail(refused()));
+            waiting.forEach(waiter -> waiter.fail(refused()));
             waiting.clear();
         }
         all.forEach(this::dropIfIdle);
     }
 
-    private void dropIfIdle(Seat<C> seat) {
+    private void dropIfIdle(PooledConnection<C> pooled) {
         synchronized (this) {
-            if (seat.used > 0 || seat.lost) {
+            if (pooled.used > 0 || pooled.lost) {
                 return;
             }
-            forget(seat);
+            forget(pooled);
         }
-        connector.close(seat.connection);
+        connector.close(pooled.connection);
     }
 
     /** A free connection of this event loop; of another only when no more may be opened. */
-    private @Nullable Seat<C> freeSeat(@Nullable Object home) {
+    private @Nullable PooledConnection<C> findFree(@Nullable Object loop) {
         for (int i = free.size() - 1; i >= 0; i--) {
-            if (home == null || free.get(i).home == home) {
+            if (loop == null || free.get(i).loop == loop) {
                 return occupied(i);
             }
         }
         return free.isEmpty() || connections < connectionsMax ? null : occupied(free.size() - 1);
     }
 
-    private Seat<C> occupied(int index) {
-        var seat = free.get(index);
-        seat.used++;
-        if (seat.used == seat.capacity) {
+    private PooledConnection<C> occupied(int index) {
+        var pooled = free.get(index);
+        pooled.used++;
+        if (pooled.used == pooled.capacity) {
             free.remove(index);
-            seat.listed = false;
+            pooled.listed = false;
             noteFull();
         }
-        return seat;
+        return pooled;
     }
 
     /** Whether to replace the connection as soon as it is not in use. */
-    private boolean isWorn(Seat<C> seat) {
-        return seat.retired
+    private boolean isExpired(PooledConnection<C> pooled) {
+        return pooled.retired
                 || (lifetime != Lifetime.ENDLESS
-                        && lifetime.isOver(ticker.nanos() - seat.openedNanos, seat.uses));
+                        && lifetime.isOver(ticker.nanos() - pooled.openedNanos, pooled.uses));
     }
 
     private boolean reserve() {
@@ -320,84 +325,87 @@ final class Pool<C> implements AutoCloseable {
         full = connections >= connectionsMax && free.isEmpty();
     }
 
-    private void openFor(Ticket<C> ticket) {
-        connector.open(ticket.home, this::opened, failure -> notOpened(ticket, failure));
+    private void openFor(PoolWaiter<C> waiter) {
+        connector.open(waiter.loop, this::opened, failure -> notOpened(waiter, failure));
     }
 
     private void opened(Opened<C> opened) {
-        Seat<C> seat;
+        PooledConnection<C> pooled;
         boolean late;
         synchronized (this) {
-            seat = new Seat<>(opened, ticker.nanos() - lifetime.lessNanos(openedBefore++));
+            pooled =
+                    new PooledConnection<>(
+                            opened, ticker.nanos() - lifetime.jitterNanos(openedBefore++));
             late = closed;
             if (late) {
-                forget(seat);
+                forget(pooled);
             } else {
-                handOut(seat);
+                handOut(pooled);
             }
         }
         if (late) {
-            connector.close(seat.connection);
+            connector.close(pooled.connection);
         } else {
-            connector.whenSpent(seat.connection, () -> lost(seat));
+            connector.onUnusable(pooled.connection, () -> lost(pooled));
         }
     }
 
-    private void notOpened(Ticket<C> ticket, ServiceException failure) {
-        Ticket<C> next;
+    private void notOpened(PoolWaiter<C> waiter, ServiceException failure) {
+        PoolWaiter<C> next;
         synchronized (this) {
             connections--;
             noteFull();
-            waiting.remove(ticket);
+            waiting.remove(waiter);
             next = nextToOpenFor();
         }
-        ticket.fail(failure);
+        waiter.fail(failure);
         if (next != null) {
             openFor(next);
         }
     }
 
     /** Gives a connection to the callers that have waited longest, or marks it as free. */
-    private void handOut(Seat<C> seat) {
-        while (seat.used < seat.capacity && !waiting.isEmpty()) {
-            seat.used++;
-            waiting.removeFirst().fulfil(seat);
+    private void handOut(PooledConnection<C> pooled) {
+        while (pooled.used < pooled.capacity && !waiting.isEmpty()) {
+            pooled.used++;
+            waiting.removeFirst().fulfil(pooled);
         }
-        seat.idleSinceNanos = ticker.nanos();
-        if (seat.used < seat.capacity && !seat.listed) {
-            seat.listed = true;
-            free.addLast(seat);
+        pooled.idleSinceNanos = ticker.nanos();
+        if (pooled.used < pooled.capacity && !pooled.listed) {
+            pooled.listed = true;
+            free.addLast(pooled);
             noteFull();
         }
     }
 
     /** Removes a connection; returns a waiting caller for whom another may be opened. */
-    private @Nullable Ticket<C> forget(Seat<C> seat) {
-        if (seat.lost) {
+    private @Nullable PoolWaiter<C> forget(PooledConnection<C> pooled) {
+        if (pooled.lost) {
             return null;
         }
-        seat.lost = true;
-        unlist(seat);
+        pooled.lost = true;
+        unlist(pooled);
         connections--;
         noteFull();
         return nextToOpenFor();
     }
 
     /** Removes a connection from the free ones. */
-    private void unlist(Seat<C> seat) {
-        free.remove(seat);
-        seat.listed = false;
+    private void unlist(PooledConnection<C> pooled) {
+        free.remove(pooled);
+        pooled.listed = false;
         noteFull();
     }
 
-    private @Nullable Ticket<C> nextToOpenFor() {
+    private @Nullable PoolWaiter<C> nextToOpenFor() {
         return !waiting.isEmpty() && !closed && reserve() ? waiting.peekFirst() : null;
     }
 
-    private Seat<C> awaited(Ticket<C> ticket, long endNanos) throws InterruptedException {
+    private PooledConnection<C> awaited(PoolWaiter<C> waiter, long endNanos)
+            throws InterruptedException {
         try {
-            if (!ticket.await(endNanos)) {
-                giveUp(ticket);
+            if (!waiter.await(endNanos)) {
+                giveUp(waiter);
                 throw new Unreachable(
                         node
                                 + ": no connection became free in time, all of "
@@ -405,20 +413,20 @@ final class Pool<C> implements AutoCloseable {
                                 + " are in use or being opened");
             }
         } catch (InterruptedException interrupted) {
-            giveUp(ticket);
+            giveUp(waiter);
             throw interrupted;
         }
-        return ticket.seat();
+        return waiter.pooled();
     }
 
-    private void giveUp(Ticket<C> ticket) {
+    private void giveUp(PoolWaiter<C> waiter) {
         synchronized (this) {
-            waiting.remove(ticket);
+            waiting.remove(waiter);
         }
         // It may have been fulfilled a moment ago.
-        var seat = ticket.seatOrNull();
-        if (seat != null) {
-            give(seat);
+        var pooled = waiter.pooledOrNull();
+        if (pooled != null) {
+            release(pooled);
         }
     }
 
@@ -430,20 +438,20 @@ final class Pool<C> implements AutoCloseable {
     }
 
     /** The place of one caller in the queue. */
-    private static final class Ticket<C> {
-        private final @Nullable Object home;
+    private static final class PoolWaiter<C> {
+        private final @Nullable Object loop;
         private final Ticker ticker;
         private final Waiting waiting = new Waiting();
-        private volatile @Nullable Seat<C> seat;
+        private volatile @Nullable PooledConnection<C> pooled;
         private volatile @Nullable ServiceException failure;
 
-        Ticket(@Nullable Object home, Ticker ticker) {
-            this.home = home;
+        PoolWaiter(@Nullable Object loop, Ticker ticker) {
+            this.loop = loop;
             this.ticker = ticker;
         }
 
-        void fulfil(Seat<C> granted) {
-            seat = granted;
+        void fulfil(PooledConnection<C> granted) {
+            pooled = granted;
             waiting.wake();
         }
 
@@ -453,15 +461,15 @@ final class Pool<C> implements AutoCloseable {
         }
 
         boolean await(long endNanos) throws InterruptedException {
-            return waiting.until(() -> seat != null || failure != null, endNanos, ticker);
+            return waiting.until(() -> pooled != null || failure != null, endNanos, ticker);
         }
 
-        @Nullable Seat<C> seatOrNull() {
-            return seat;
+        @Nullable PooledConnection<C> pooledOrNull() {
+            return pooled;
         }
 
-        Seat<C> seat() {
-            var granted = seat;
+        PooledConnection<C> pooled() {
+            var granted = pooled;
             if (granted != null) {
                 return granted;
             }

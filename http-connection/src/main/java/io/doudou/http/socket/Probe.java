@@ -4,7 +4,7 @@ import io.doudou.call.HeaderList;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
-import io.doudou.http.socket.Liveness.Finding;
+import io.doudou.http.socket.Liveness.ProbeResult;
 import io.doudou.time.Ticker;
 
 import java.lang.System.Logger;
@@ -26,9 +26,9 @@ final class Probe {
     private static final Logger LOG = System.getLogger(Probe.class.getName());
 
     /** How long a call receives nothing before its node is probed. */
-    static final Duration PATIENCE = Duration.ofSeconds(1);
+    static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(1);
 
-    private static final Duration LIMIT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Duration PAUSE_MIN = Duration.ofMillis(250);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(4);
 
@@ -71,9 +71,9 @@ final class Probe {
      */
     void run(BooleanSupplier isNeeded) throws InterruptedException {
         connectedNanos = ticker.nanos();
-        liveness.listen();
+        liveness.resetResponded();
         var pause = PAUSE_MIN;
-        while (isNeeded.getAsBoolean() && !isAlive(ask())) {
+        while (isNeeded.getAsBoolean() && !isAlive(sendProbe())) {
             ticker.sleep(pause);
             pause =
                     pause.multipliedBy(2).compareTo(PAUSE_MAX) < 0
@@ -83,15 +83,15 @@ final class Probe {
     }
 
     /** Decides from this attempt and the earlier ones. */
-    private boolean isAlive(Finding finding) {
-        if (finding == Finding.RESPONDS || liveness.isHeard()) {
-            liveness.found(Finding.RESPONDS);
+    private boolean isAlive(ProbeResult result) {
+        if (result == ProbeResult.RESPONDS || liveness.hasResponded()) {
+            liveness.probed(ProbeResult.RESPONDS);
             if (isSilent) {
                 LOG.log(Level.INFO, "{0} responds again", node.label());
             }
             return true;
         }
-        liveness.found(isCutOff(finding) ? Finding.CUT_OFF : Finding.SILENT);
+        liveness.probed(isCutOff(result) ? ProbeResult.CUT_OFF : ProbeResult.SILENT);
         if (!isSilent) {
             isSilent = true;
             LOG.log(Level.WARNING, "{0} does not respond to anything", node.label());
@@ -99,8 +99,8 @@ final class Probe {
         return false;
     }
 
-    private boolean isCutOff(Finding finding) {
-        if (finding == Finding.SILENT) {
+    private boolean isCutOff(ProbeResult result) {
+        if (result == ProbeResult.SILENT) {
             connectedNanos = ticker.nanos();
             attemptsCutOff = 0;
         } else {
@@ -110,19 +110,19 @@ final class Probe {
                 && ticker.nanos() - connectedNanos >= CUT_OFF_AFTER.toNanos();
     }
 
-    private Finding ask() {
-        var limit = new TimeLimit(ticker.nanos() + LIMIT.toNanos(), false, "no response");
+    private ProbeResult sendProbe() {
+        var limit = new TimeLimit(ticker.nanos() + TIMEOUT.toNanos(), false, "no response");
         try {
             node.send(REQUEST, limit, NodeResponse.Shape.WHOLE);
-            return Finding.RESPONDS;
+            return ProbeResult.RESPONDS;
         } catch (Malformed response) {
-            return Finding.RESPONDS;
+            return ProbeResult.RESPONDS;
         } catch (Unreachable notConnected) {
             // A reachable machine refuses at once, for instance while a node drains.
-            var isAway = notConnected.getCause() instanceof NoRouteToHostException;
-            return isAway || isOver(limit) ? Finding.CUT_OFF : Finding.RESPONDS;
+            var hasNoRoute = notConnected.getCause() instanceof NoRouteToHostException;
+            return hasNoRoute || isOver(limit) ? ProbeResult.CUT_OFF : ProbeResult.RESPONDS;
         } catch (ServiceException unanswered) {
-            return isOver(limit) ? Finding.SILENT : Finding.RESPONDS;
+            return isOver(limit) ? ProbeResult.SILENT : ProbeResult.RESPONDS;
         }
     }
 

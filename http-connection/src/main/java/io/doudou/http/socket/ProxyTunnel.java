@@ -110,13 +110,13 @@ final class ProxyTunnel extends ChannelInboundHandlerAdapter {
         received = Unpooled.wrappedBuffer(received, (ByteBuf) message);
         var end = received.forEachByte(new EndOfHead());
         if (end >= 0) {
-            answered(context, received.readCharSequence(end + 1, StandardCharsets.ISO_8859_1));
+            onResponse(context, received.readCharSequence(end + 1, StandardCharsets.ISO_8859_1));
         } else if (received.readableBytes() > HEAD_BYTES_MAX) {
             refuse(context, "an endless response");
         }
     }
 
-    private void answered(ChannelHandlerContext context, CharSequence head) {
+    private void onResponse(ChannelHandlerContext context, CharSequence head) {
         var statusLine = statusLine(head);
         if (isOpened(statusLine)) {
             opened.run();

@@ -39,14 +39,14 @@ final class RequestEncoder {
                 .put(VERSION)
                 .put(request.authority())
                 .endLine()
-                .fields(request.fields())
+                .headers(request.headers())
                 .framing(request.bodyBytes());
     }
 
     /** Writes one chunk of a body. Skips an empty chunk, which would end the body. */
     static void chunk(ByteBuf out, byte[] content, boolean isLast) {
         if (content.length > 0) {
-            out.writeBytes(HeadWriter.chunkHead(content.length));
+            out.writeBytes(HeadWriter.chunkSizeLine(content.length));
             out.writeBytes(content);
             out.writeBytes(HeadWriter.chunkEnd());
         }

@@ -35,21 +35,21 @@ final class ResponseDecoder {
 
     private final LineReader line = new LineReader();
     private final BodyDecoder body = new BodyDecoder(line, HEADER_BYTES_MAX);
-    private HeaderList fields = new HeaderList();
-    private HeaderLines lines = new HeaderLines(fields, HEADER_COUNT_MAX);
+    private HeaderList headers = new HeaderList();
+    private HeaderLines lines = new HeaderLines(headers, HEADER_COUNT_MAX);
     private State state = State.STATUS_LINE;
-    private boolean toHead;
+    private boolean isHeadRequest;
     private boolean isHttp10;
     private int status;
     private int interims;
 
     /** Called when a request was sent, whose response follows. */
     void begin(String method) {
-        toHead = method.equals("HEAD");
+        isHeadRequest = method.equals("HEAD");
         interims = 0;
         state = State.STATUS_LINE;
         line.shrink();
-        line.allow(STATUS_LINE_BYTES_MAX);
+        line.setLimit(STATUS_LINE_BYTES_MAX);
     }
 
     /**
@@ -85,8 +85,8 @@ final class ResponseDecoder {
         return status;
     }
 
-    HeaderList fields() {
-        return fields;
+    HeaderList headers() {
+        return headers;
     }
 
     /** How many bytes {@link Step#CONTENT} announced. */
@@ -97,8 +97,8 @@ final class ResponseDecoder {
     /** Whether the connection can be used again after this response. */
     boolean keepsConnection() {
         return !body.endsWithConnection()
-                && !lines.saysClose()
-                && (!isHttp10 || lines.saysKeepAlive());
+                && !lines.hasConnectionClose()
+                && (!isHttp10 || lines.hasKeepAlive());
     }
 
     /** Whether the response is complete if the connection ends now. */
@@ -122,9 +122,9 @@ final class ResponseDecoder {
             throw malformed("Its status is " + status + ".");
         }
         line.clear();
-        line.allow(HEADER_BYTES_MAX);
-        fields = new HeaderList();
-        lines = new HeaderLines(fields, HEADER_COUNT_MAX);
+        line.setLimit(HEADER_BYTES_MAX);
+        headers = new HeaderList();
+        lines = new HeaderLines(headers, HEADER_COUNT_MAX);
         state = State.HEADER_LINE;
     }
 
@@ -168,7 +168,7 @@ final class ResponseDecoder {
         if (++interims > INTERIM_MAX) {
             throw malformed("More than " + INTERIM_MAX + " interim responses came before it.");
         }
-        line.allow(STATUS_LINE_BYTES_MAX);
+        line.setLimit(STATUS_LINE_BYTES_MAX);
         state = State.STATUS_LINE;
     }
 
@@ -177,7 +177,7 @@ final class ResponseDecoder {
         if (lines.isChunked() && (lines.hasLength() || isHttp10)) {
             throw malformed("Its Transfer-Encoding does not go with Content-Length or HTTP/1.0.");
         }
-        if (toHead || status == 204 || status == 304) {
+        if (isHeadRequest || status == 204 || status == 304) {
             return 0;
         }
         if (lines.isChunked()) {

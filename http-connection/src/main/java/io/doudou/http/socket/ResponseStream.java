@@ -37,15 +37,15 @@ public final class ResponseStream extends PieceInput {
     }
 
     private final ExchangeConnection connection;
-    private final ClientLoop home;
+    private final ClientLoop loop;
     private final TimeLimit limit;
     private final Wait wait;
     private final Ticker ticker;
-    private final Runnable whenLeft;
+    private final Runnable onEarlyClose;
     private final Waiting reader;
     private final Queue<byte[]> chunks = new ConcurrentLinkedQueue<>();
     private final AtomicLong unreadBytes = new AtomicLong();
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     // Written by the loop.
     private volatile boolean paused;
@@ -59,23 +59,23 @@ public final class ResponseStream extends PieceInput {
     /**
      * Called on the loop when the headers have arrived.
      *
-     * @param whenLeft run on the loop when the reader has closed the stream before its end
+     * @param onEarlyClose run on the loop when the reader has closed the stream before its end
      */
     ResponseStream(
             ExchangeConnection connection,
-            ClientLoop home,
+            ClientLoop loop,
             TimeLimit limit,
             Wait wait,
             Ticker ticker,
-            Runnable whenLeft) {
+            Runnable onEarlyClose) {
         this.connection = connection;
-        this.home = home;
+        this.loop = loop;
         this.limit = limit;
         this.wait = wait;
         this.ticker = ticker;
-        this.whenLeft = whenLeft;
+        this.onEarlyClose = onEarlyClose;
         this.reader = new Waiting();
-        this.patienceNanos = limit.leftNanos(ticker.nanos());
+        this.timeoutNanos = limit.leftNanos(ticker.nanos());
     }
 
     // Called by the loop.
@@ -92,8 +92,8 @@ public final class ResponseStream extends PieceInput {
     }
 
     /** Sets the trailers; called before the end of the body. */
-    void trailers(HeaderList fields) {
-        trailers = fields;
+    void trailers(HeaderList headers) {
+        trailers = headers;
     }
 
     void allArrived() {
@@ -115,11 +115,11 @@ public final class ResponseStream extends PieceInput {
         }
     }
 
-    private void left() {
+    private void closedEarly() {
         if (!ended && failure == null) {
             ended = true;
             reader.wake();
-            whenLeft.run();
+            onEarlyClose.run();
         }
     }
 
@@ -149,7 +149,7 @@ public final class ResponseStream extends PieceInput {
         if (!closed) {
             closed = true;
             chunks.clear();
-            home.run(this::left);
+            loop.run(this::closedEarly);
         }
     }
 
@@ -162,7 +162,7 @@ public final class ResponseStream extends PieceInput {
         }
         if (next != null) {
             if (unreadBytes.addAndGet(-next.length) <= WINDOW_BYTES / 2 && paused) {
-                home.run(this::resumeIfRead);
+                loop.run(this::resumeIfRead);
             }
             return next;
         }
@@ -172,7 +172,7 @@ public final class ResponseStream extends PieceInput {
         return null;
     }
 
-    private boolean isThere() throws InterruptedException {
+    private boolean awaitData() throws InterruptedException {
         BooleanSupplier ready = () -> !chunks.isEmpty() || ended || failure != null;
         var deadline = CallScope.current().deadlineNanos();
         if (wait == Wait.READER && deadline.isEmpty()) {
@@ -184,15 +184,15 @@ public final class ResponseStream extends PieceInput {
                 ready,
                 wait == Wait.READER
                         ? deadline.getAsLong()
-                        : isOfCaller ? limit.endNanos() : ticker.nanos() + patienceNanos,
+                        : isOfCaller ? limit.endNanos() : ticker.nanos() + timeoutNanos,
                 ticker);
     }
 
     private void await() throws IOException {
         try {
-            if (!isThere()) {
+            if (!awaitData()) {
                 close();
-                throw new IOException(limit.passed("the response").getMessage());
+                throw new IOException(limit.timeoutError("the response").getMessage());
             }
         } catch (InterruptedException interrupted) {
             close();

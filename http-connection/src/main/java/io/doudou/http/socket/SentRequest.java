@@ -1,8 +1,8 @@
 package io.doudou.http.socket;
 
 import io.doudou.call.HeaderList;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.wire.HeadWriter;
 import io.doudou.http.wire.ScopeHeaders;
 
@@ -18,7 +18,7 @@ final class SentRequest {
 
     private final NodeRequest request;
     private final NodeConnections node;
-    private final HeaderList fields;
+    private final HeaderList headers;
     private final byte[] body;
 
     /**
@@ -31,26 +31,28 @@ final class SentRequest {
     SentRequest(NodeRequest request, NodeConnections node, @Nullable String timeout) {
         this.request = request;
         this.node = node;
-        this.fields = fields(timeout);
+        this.headers = headers(timeout);
         this.body = request.content() instanceof NodeRequest.Whole whole ? whole.bytes() : NOTHING;
     }
 
-    private HeaderList fields(@Nullable String timeout) {
+    private HeaderList headers(@Nullable String timeout) {
         var all = request.headers().copy();
         if (timeout != null && !isStreaming()) {
             all.set(ScopeHeaders.TIMEOUT, timeout);
         }
         switch (request.content()) {
             case NodeRequest.Nothing none -> {}
-            case NodeRequest.Whole whole -> all.set(FieldNames.CONTENT_TYPE, whole.type());
-            case NodeRequest.Upload upload -> all.set(FieldNames.CONTENT_TYPE, upload.type());
-            case NodeRequest.Values values -> all.set(FieldNames.CONTENT_TYPE, values.type());
+            case NodeRequest.Whole whole -> all.set(HeaderNames.CONTENT_TYPE, whole.type());
+            case NodeRequest.Upload upload -> all.set(HeaderNames.CONTENT_TYPE, upload.type());
+            case NodeRequest.Values values -> all.set(HeaderNames.CONTENT_TYPE, values.type());
         }
         var proxy = node.address().proxy();
-        if (proxy != null && node.address().isAskedOfProxy() && !proxy.authorization().isEmpty()) {
+        if (proxy != null
+                && node.address().usesAbsoluteForm()
+                && !proxy.authorization().isEmpty()) {
             all.set("Proxy-Authorization", proxy.authorization());
         }
-        FieldText.check(all);
+        HeaderSyntax.check(all);
         return all;
     }
 
@@ -60,7 +62,7 @@ final class SentRequest {
 
     String target() {
         var target = node.address().root() + request.target();
-        if (!node.address().isAskedOfProxy()) {
+        if (!node.address().usesAbsoluteForm()) {
             return target;
         }
         // RFC 9112, 3.2.4: the last proxy asks the server as a whole when there is no path.
@@ -77,8 +79,8 @@ final class SentRequest {
     }
 
     /** All headers but those that the protocol writes itself. */
-    HeaderList fields() {
-        return fields;
+    HeaderList headers() {
+        return headers;
     }
 
     /**

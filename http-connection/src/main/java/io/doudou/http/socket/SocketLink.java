@@ -18,7 +18,7 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 
 /** A dedicated blocking connection to a node for one call: a socket, with TLS if needed. */
-public final class SocketLink extends InputStream implements Link, Liveness.Reading {
+public final class SocketLink extends InputStream implements Link, Liveness.ActiveReader {
 
     private final String what;
     private final NodeConnections node;
@@ -62,7 +62,7 @@ public final class SocketLink extends InputStream implements Link, Liveness.Read
             socket.connect(
                     new InetSocketAddress(address.dialledHost(), address.dialledPort()), millisMax);
             if (proxy != null) {
-                ProxyTunnel.open(socket, proxy, address.tunnelled(), endNanos, ticker);
+                ProxyTunnel.open(socket, proxy, address.connectTarget(), endNanos, ticker);
             }
             if (address.secure()) {
                 socket.setSoTimeout(millisMax);

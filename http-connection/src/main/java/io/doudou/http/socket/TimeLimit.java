@@ -12,31 +12,35 @@ import java.util.function.BooleanSupplier;
  * @param endNanos the deadline, in the ticker's time
  * @param ofCaller whether it is the deadline of the current call scope, and not the client's own
  *     timeout
- * @param said the end of the error message: {@code no response within 5s}
- * @param elsewhere whether the call can be retried at another node, so that it is aborted as soon
+ * @param description the end of the error message: {@code no response within 5s}
+ * @param canFailOver whether the call can be retried at another node, so that it is aborted as soon
  *     as this one is suspect; called by event loops
- * @param isTold whether the request already carries the timeout
+ * @param isInRequest whether the request already carries the timeout
  */
 public record TimeLimit(
-        long endNanos, boolean ofCaller, String said, BooleanSupplier elsewhere, boolean isTold) {
+        long endNanos,
+        boolean ofCaller,
+        String description,
+        BooleanSupplier canFailOver,
+        boolean isInRequest) {
 
     /** Creates the timeout of a call that cannot be retried at another node. */
-    public TimeLimit(long endNanos, boolean ofCaller, String said) {
-        this(endNanos, ofCaller, said, TimeLimit::nowhere, false);
+    public TimeLimit(long endNanos, boolean ofCaller, String description) {
+        this(endNanos, ofCaller, description, TimeLimit::noFailover, false);
     }
 
-    private static boolean nowhere() {
+    private static boolean noFailover() {
         return false;
     }
 
     /** A copy for a call that may be retried at another node. */
-    public TimeLimit orElsewhere(BooleanSupplier isPossible) {
-        return new TimeLimit(endNanos, ofCaller, said, isPossible, isTold);
+    public TimeLimit withFailover(BooleanSupplier isPossible) {
+        return new TimeLimit(endNanos, ofCaller, description, isPossible, isInRequest);
     }
 
     /** A copy for a request that already carries the timeout. */
-    public TimeLimit told() {
-        return new TimeLimit(endNanos, ofCaller, said, elsewhere, true);
+    public TimeLimit inRequest() {
+        return new TimeLimit(endNanos, ofCaller, description, canFailOver, true);
     }
 
     public long leftNanos(long nowNanos) {
@@ -49,8 +53,8 @@ public record TimeLimit(
     }
 
     /** The exception to throw when no response came in time. */
-    public ServiceException passed(String what) {
-        var message = what + ": " + said;
+    public ServiceException timeoutError(String what) {
+        var message = what + ": " + description;
         return ofCaller ? new Cancelled(message) : new Unknown(message);
     }
 }

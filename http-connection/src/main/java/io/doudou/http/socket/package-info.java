@@ -3,7 +3,7 @@
  * one request at a time over HTTP/1.1, and many over HTTP/2.
  *
  * <p>Callers block; most I/O runs on event loops. Node selection and retries are decided elsewhere.
- * Sees {@code http.loop}, {@code http.text} and {@code http.wire}. Begin with {@link
+ * Uses {@code http.loop}, {@code http.text} and {@code http.wire}. Begin with {@link
  * io.doudou.http.socket.NodeConnections}, then {@code Exchange}.
  */
 @NullMarked

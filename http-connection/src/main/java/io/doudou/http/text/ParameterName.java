@@ -20,7 +20,7 @@ public final class ParameterName {
     }
 
     /** Shortens an untrusted name for messages; all but visible ASCII becomes {@code ?}. */
-    public static String shown(String sent) {
+    public static String sanitized(String sent) {
         var start = sent.substring(0, Math.min(sent.length(), SHOWN_MAX));
         return start.replaceAll("[^!-~]", "?") + (sent.length() > SHOWN_MAX ? "..." : "");
     }

@@ -3,8 +3,8 @@
  * parameters and address ranges.
  *
  * <p>Functions and small values, without state, threads or network buffers. A {@link
- * io.doudou.fault.Fault} that they throw for invalid text may be shown to the client. Sees nothing
- * of this module. Begin with {@link io.doudou.http.text.FieldText}.
+ * io.doudou.fault.Fault} that they throw for invalid text may be shown to the client. Uses nothing
+ * of this module. Begin with {@link io.doudou.http.text.HeaderSyntax}.
  */
 @NullMarked
 package io.doudou.http.text;

@@ -235,8 +235,8 @@ public final class Backlogs implements AutoCloseable {
             try {
                 for (var message : messages) {
                     var last = new Delivery(queue.topic(), message, 0);
-                    var letter = DeadLetter.of(last, Optional.of(queue.name()), reason);
-                    if (!sender.publish(DeadLetter.topic(queue.topic()), letter)) {
+                    var deadLetter = DeadLetter.of(last, Optional.of(queue.name()), reason);
+                    if (!sender.publish(DeadLetter.topic(queue.topic()), deadLetter)) {
                         return count;
                     }
                     count++;

@@ -60,14 +60,14 @@ public enum Form {
     /** The body of the request that delivers a message. */
     public byte[] body(String topic, Message message) {
         var labelled = message;
-        for (var field : fields()) {
-            labelled = labelled.with(field, topic);
+        for (var header : topicHeaders()) {
+            labelled = labelled.with(header, topic);
         }
         return MessageJson.write(labelled);
     }
 
     /** The headers that contain the topic. */
-    private List<String> fields() {
+    private List<String> topicHeaders() {
         return switch (this) {
             case FIRST -> List.of(COLON_TOPIC);
             case SECOND -> List.of(COLON_TOPIC, MICRO_TOPIC);
@@ -81,7 +81,7 @@ public enum Form {
     }
 
     /** The message as it was published. */
-    public static Message bare(Message message) {
+    public static Message withoutTopic(Message message) {
         return message.without(MICRO_TOPIC).without(COLON_TOPIC);
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class Subscribers implements AutoCloseable {
 
     /** The most names watched at a time; the least recently used are evicted. */
-    private static final int FOLLOWED_MAX = 1000;
+    private static final int WATCHED_MAX = 1000;
 
     private final Registry registry;
     private final Consumer<String> whenDead;
@@ -29,7 +29,7 @@ public final class Subscribers implements AutoCloseable {
     private final Ticker ticker;
 
     /** Guarded by this, in the order of their last use. */
-    private final LinkedHashMap<String, WatchedNodes> followed =
+    private final LinkedHashMap<String, WatchedNodes> watched =
             new LinkedHashMap<>(16, 0.75f, true);
 
     /**
@@ -51,7 +51,7 @@ public final class Subscribers implements AutoCloseable {
     public List<Subscriber> of(String topic) {
         var all = new LinkedHashMap<String, Subscriber>();
         for (var form : Form.of(topic)) {
-            for (var version : follow(form, topic).versions()) {
+            for (var version : watch(form, topic).versions()) {
                 for (var node : version.nodes()) {
                     if (isSubscribed(form, topic, node)) {
                         all.putIfAbsent(node.id(), Subscriber.of(node, version.version(), form));
@@ -77,7 +77,7 @@ public final class Subscribers implements AutoCloseable {
     public Set<String> addresses() {
         List<WatchedNodes> all;
         synchronized (this) {
-            all = List.copyOf(followed.values());
+            all = List.copyOf(watched.values());
         }
         return all.stream()
                 .flatMap(each -> each.versions().stream())
@@ -111,9 +111,9 @@ public final class Subscribers implements AutoCloseable {
                 .anyMatch(node -> isSubscribed(form, topic, node));
     }
 
-    private synchronized WatchedNodes follow(Form form, String topic) {
+    private synchronized WatchedNodes watch(Form form, String topic) {
         var name = form.service(topic);
-        var known = followed.get(name);
+        var known = watched.get(name);
         if (known == null) {
             known =
                     new WatchedNodes(
@@ -123,15 +123,15 @@ public final class Subscribers implements AutoCloseable {
                             node -> whenDead.accept(address(node)),
                             workers,
                             ticker);
-            followed.put(name, known);
+            watched.put(name, known);
             forgetEldest();
         }
         return known;
     }
 
     private void forgetEldest() {
-        if (followed.size() > FOLLOWED_MAX) {
-            var eldest = followed.pollFirstEntry();
+        if (watched.size() > WATCHED_MAX) {
+            var eldest = watched.pollFirstEntry();
             eldest.getValue().close();
         }
     }
@@ -139,6 +139,6 @@ public final class Subscribers implements AutoCloseable {
     @Override
     public synchronized void close() {
         workers.close();
-        followed.clear();
+        watched.clear();
     }
 }

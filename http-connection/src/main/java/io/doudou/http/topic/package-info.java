@@ -2,7 +2,7 @@
  * The subscribers of topics, the forms in which messages are sent to them, and the messages that
  * wait for subscribers that are gone.
  *
- * <p>Sends nothing itself. Sees nothing of this module. Begin with {@link
+ * <p>Sends nothing itself. Uses nothing of this module. Begin with {@link
  * io.doudou.http.topic.Subscribers}, then {@code Form}.
  */
 @NullMarked

@@ -98,14 +98,14 @@ public final class BodyDecoder {
         return untilClose;
     }
 
-    private Step content(ByteBuf in, State behind) {
+    private Step content(ByteBuf in, State next) {
         contentBytes = (int) Math.min(left, in.readableBytes());
         if (contentBytes == 0) {
             return Step.MORE;
         }
         left -= contentBytes;
         if (left == 0) {
-            enter(behind, 2);
+            enter(next, 2);
         }
         return Step.CONTENT;
     }
@@ -142,7 +142,7 @@ public final class BodyDecoder {
 
     private void enter(State next, int lineBytesMax) {
         state = next;
-        line.allow(lineBytesMax);
+        line.setLimit(lineBytesMax);
     }
 
     private Fault tooLong() {

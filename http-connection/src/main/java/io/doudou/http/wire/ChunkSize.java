@@ -1,7 +1,7 @@
 package io.doudou.http.wire;
 
 import io.doudou.fault.Fault;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderSyntax;
 
 /** The line in front of a chunk: its size and extensions, which are ignored (RFC 9112, 7.1). */
 public final class ChunkSize {
@@ -29,7 +29,7 @@ public final class ChunkSize {
             return true;
         }
         for (int i = from; i < length; i++) {
-            if (!FieldText.isValue(line[i] & 0xff)) {
+            if (!HeaderSyntax.isValue(line[i] & 0xff)) {
                 return false;
             }
         }

@@ -17,7 +17,7 @@ public final class GzipInput extends InputStream {
     /** The native memory of zlib for one stream, plus this object's buffer. */
     public static final int HELD_BYTES = 272 << 10;
 
-    private static final byte[] HEAD = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 4, (byte) 255};
+    private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 4, (byte) 255};
     private static final int PIECE_BYTES = 8 << 10;
 
     private final InputStream in;
@@ -25,7 +25,7 @@ public final class GzipInput extends InputStream {
     private final Deflater deflater = new Deflater(LEVEL, true);
     private final CRC32 sum = new CRC32();
     private final byte[] piece = new byte[PIECE_BYTES];
-    private byte[] frame = HEAD;
+    private byte[] frame = HEADER;
     private int framed;
     private boolean closed;
 
@@ -74,7 +74,7 @@ public final class GzipInput extends InputStream {
 
     /** The next compressed bytes; 0 when there are none yet, -1 after the trailer. */
     private int deflated(byte[] into, int from, int length) throws IOException {
-        if (frame != HEAD) {
+        if (frame != HEADER) {
             return -1;
         }
         var count = deflater.deflate(into, from, length);

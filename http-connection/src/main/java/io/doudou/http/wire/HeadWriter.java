@@ -52,7 +52,7 @@ public final class HeadWriter {
     }
 
     public HeadWriter put(byte[] text) {
-        room(text.length);
+        ensureCapacity(text.length);
         System.arraycopy(text, 0, bytes, length, text.length);
         length += text.length;
         return this;
@@ -61,7 +61,7 @@ public final class HeadWriter {
     /** Copies the low byte of each character: the fastest way for text that is known to fit. */
     @SuppressWarnings("deprecation")
     public HeadWriter put(String text) {
-        room(text.length());
+        ensureCapacity(text.length());
         text.getBytes(0, text.length(), bytes, length);
         length += text.length();
         return this;
@@ -72,13 +72,13 @@ public final class HeadWriter {
     }
 
     /** Writes a line for each header. */
-    public HeadWriter fields(HeaderList fields) {
-        for (int i = 0; i < fields.count(); i++) {
-            put(fields.name(i));
-            room(2);
+    public HeadWriter headers(HeaderList headers) {
+        for (int i = 0; i < headers.count(); i++) {
+            put(headers.name(i));
+            ensureCapacity(2);
             bytes[length++] = ':';
             bytes[length++] = ' ';
-            put(fields.value(i)).endLine();
+            put(headers.value(i)).endLine();
         }
         return this;
     }
@@ -108,7 +108,7 @@ public final class HeadWriter {
     }
 
     /** The chunk-size line for a non-empty chunk. */
-    public static byte[] chunkHead(int count) {
+    public static byte[] chunkSizeLine(int count) {
         return ascii(Integer.toHexString(count) + "\r\n");
     }
 
@@ -122,7 +122,7 @@ public final class HeadWriter {
         return LAST_CHUNK;
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more));
         }

@@ -2,8 +2,8 @@ package io.doudou.http.wire;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
 
 import java.nio.charset.StandardCharsets;
 
@@ -15,7 +15,7 @@ public final class HeaderLines {
 
     private static final int LENGTH_DIGITS_MAX = 18;
 
-    private final HeaderList fields;
+    private final HeaderList headers;
     private final int countMax;
     private boolean chunked;
     private int lengths;
@@ -26,27 +26,27 @@ public final class HeaderLines {
     /**
      * Creates an empty parser.
      *
-     * @param fields gets the header of each line
+     * @param headers gets the header of each line
      */
-    public HeaderLines(HeaderList fields, int countMax) {
-        this.fields = fields;
+    public HeaderLines(HeaderList headers, int countMax) {
+        this.headers = headers;
         this.countMax = countMax;
     }
 
     /**
      * Parses a line such as {@code Host: shop.example}.
      *
-     * @return the name, which is the constant of {@link FieldNames} when it is a known one
+     * @return the name, which is the constant of {@link HeaderNames} when it is a known one
      * @throws Fault 400, 431 or 501
      */
     public String add(byte[] line, int lineLength) {
         var colon = nameEnd(line, lineLength);
-        if (fields.count() == countMax) {
+        if (headers.count() == countMax) {
             throw new Fault(431, "header.too-many", "There are too many headers.");
         }
-        var name = FieldNames.of(line, colon);
+        var name = HeaderNames.of(line, colon);
         var value = value(line, colon + 1, lineLength);
-        fields.add(name, value);
+        headers.add(name, value);
         note(name, value);
         return name;
     }
@@ -58,7 +58,7 @@ public final class HeaderLines {
 
     /** The value that was added last. */
     public String lastValue() {
-        return fields.value(fields.count() - 1);
+        return headers.value(headers.count() - 1);
     }
 
     /** Whether the body comes in chunks, as {@code Transfer-Encoding} says. */
@@ -77,12 +77,12 @@ public final class HeaderLines {
     }
 
     /** Whether the sender closes the connection after this message. */
-    public boolean saysClose() {
+    public boolean hasConnectionClose() {
         return close;
     }
 
     /** Whether the sender of an HTTP/1.0 message keeps the connection open. */
-    public boolean saysKeepAlive() {
+    public boolean hasKeepAlive() {
         return keepAlive;
     }
 
@@ -108,7 +108,7 @@ public final class HeaderLines {
             if (line[i] == ':' && i > 0) {
                 return i;
             }
-            if (!FieldText.isToken(line[i])) {
+            if (!HeaderSyntax.isToken(line[i])) {
                 throw malformed("A header line must read: name, colon, value.");
             }
         }
@@ -123,7 +123,7 @@ public final class HeaderLines {
             length--;
         }
         for (int i = from; i < length; i++) {
-            if (!FieldText.isValue(line[i] & 0xff)) {
+            if (!HeaderSyntax.isValue(line[i] & 0xff)) {
                 throw malformed("A header value holds a control character.");
             }
         }
@@ -134,13 +134,13 @@ public final class HeaderLines {
         return c == ' ' || c == '\t';
     }
 
-    @SuppressWarnings("ReferenceEquality") // FieldNames interns known names.
+    @SuppressWarnings("ReferenceEquality") // HeaderNames interns known names.
     private void note(String name, String value) {
-        if (name == FieldNames.CONTENT_LENGTH) {
+        if (name == HeaderNames.CONTENT_LENGTH) {
             contentLength(value);
-        } else if (name == FieldNames.TRANSFER_ENCODING) {
+        } else if (name == HeaderNames.TRANSFER_ENCODING) {
             transferEncoding(value);
-        } else if (name == FieldNames.CONNECTION) {
+        } else if (name == HeaderNames.CONNECTION) {
             connection(value);
         }
     }

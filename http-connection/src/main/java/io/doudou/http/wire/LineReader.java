@@ -17,16 +17,16 @@ public final class LineReader {
 
     private byte[] bytes = new byte[START_BYTES];
     private int length;
-    private int room;
+    private int remaining;
 
     /** Sets how many bytes the following lines may have together, their ends included. */
-    public void allow(int bytesMax) {
-        room = bytesMax;
+    public void setLimit(int bytesMax) {
+        remaining = bytesMax;
     }
 
     /** The remaining byte allowance. */
-    public int room() {
-        return room;
+    public int remaining() {
+        return remaining;
     }
 
     /**
@@ -40,7 +40,7 @@ public final class LineReader {
         var from = in.readerIndex();
         var end = in.indexOf(from, in.writerIndex(), (byte) '\n');
         var count = (end < 0 ? in.writerIndex() : end + 1) - from;
-        if (count > room) {
+        if (count > remaining) {
             throw tooLong.get();
         }
         if (length + count > bytes.length) {
@@ -48,7 +48,7 @@ public final class LineReader {
         }
         in.readBytes(bytes, length, count);
         length += count;
-        room -= count;
+        remaining -= count;
         return end >= 0 && dropEnd();
     }
 

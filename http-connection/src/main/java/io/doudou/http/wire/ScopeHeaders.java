@@ -1,8 +1,8 @@
 package io.doudou.http.wire;
 
-import static io.doudou.http.text.FieldNames.REQUEST_ID;
-import static io.doudou.http.text.FieldNames.TRACE_PARENT;
-import static io.doudou.http.text.FieldNames.TRACE_STATE;
+import static io.doudou.http.text.HeaderNames.REQUEST_ID;
+import static io.doudou.http.text.HeaderNames.TRACE_PARENT;
+import static io.doudou.http.text.HeaderNames.TRACE_STATE;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.HeaderList;

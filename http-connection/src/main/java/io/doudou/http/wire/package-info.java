@@ -2,7 +2,7 @@
  * The HTTP syntax that client and server share: lines, headers, chunks, gzip, and the headers that
  * propagate a call's deadline, trace and metadata.
  *
- * <p>Only parses and formats bytes: no sockets, no threads, no clocks. Sees {@code http.text}.
+ * <p>Only parses and formats bytes: no sockets, no threads, no clocks. Uses {@code http.text}.
  * Begin with {@link io.doudou.http.wire.LineReader}.
  */
 @NullMarked

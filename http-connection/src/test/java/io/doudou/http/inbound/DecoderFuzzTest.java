@@ -90,7 +90,7 @@ class DecoderFuzzTest {
     @Test
     void everythingIsARequestOrIsRefused() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + ROUNDS; seed++) {
-            var bytes = spoiled(new Random(seed));
+            var bytes = mutated(new Random(seed));
             try {
                 var whole = outcome(bytes, bytes.length);
                 assertThat(outcome(bytes, 1)).isEqualTo(whole);
@@ -101,18 +101,18 @@ class DecoderFuzzTest {
         }
     }
 
-    private static byte[] spoiled(Random random) {
+    private static byte[] mutated(Random random) {
         var text = new StringBuilder();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
             text.append(SEEDS.get(random.nextInt(SEEDS.size())));
         }
         for (int i = random.nextInt(5); i > 0; i--) {
-            spoil(text, random);
+            mutate(text, random);
         }
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static void spoil(StringBuilder text, Random random) {
+    private static void mutate(StringBuilder text, Random random) {
         var at = random.nextInt(text.length());
         var end = Math.min(text.length(), at + 1 + random.nextInt(8));
         switch (random.nextInt(5)) {

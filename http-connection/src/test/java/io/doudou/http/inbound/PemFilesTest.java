@@ -68,7 +68,7 @@ class PemFilesTest {
         }
         var certificates = PemFiles.certificates(made.certificate());
         assertThat(certificates).hasSize(1);
-        assertThat(PemFiles.belong(PemFiles.key(made.key()), certificates[0].getPublicKey()))
+        assertThat(PemFiles.isKeyPair(PemFiles.key(made.key()), certificates[0].getPublicKey()))
                 .isTrue();
         var settings = Settings.none().with(trusted, made.certificate().toString());
         assertThat(Trust.context(settings, trusted)).isNotNull();

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.ReentrantLock;
 class HandlerThreadsTest {
 
     private final ManualTicker ticker = new ManualTicker();
-    private final HandLoop loop = new HandLoop();
+    private final ManualLoop loop = new ManualLoop();
     private final HandlerThreads threads = threads(HandlerThreads.Mode.LOOP);
     private final RoutePace pace = threads.pace("GetUser");
     private final List<String> events = new ArrayList<>();
@@ -56,12 +56,12 @@ class HandlerThreadsTest {
 
     @Test
     void theLoopGoesOnWhileAHandlerWaits() throws Exception {
-        var answer = new CountDownLatch(1);
-        var waiting = threads.run(pace, loop, () -> await(answer), () -> events.add("first"));
+        var release = new CountDownLatch(1);
+        var waiting = threads.run(pace, loop, () -> await(release), () -> events.add("first"));
         threads.run(pace, loop, () -> {}, () -> events.add("second"));
         assertThat(waiting.isAlive()).isTrue();
 
-        Thread.ofPlatform().start(answer::countDown);
+        Thread.ofPlatform().start(release::countDown);
         loop.turn();
         assertThat(events).containsExactly("second", "first");
     }
@@ -69,16 +69,16 @@ class HandlerThreadsTest {
     @Test
     void aHandlerWokenByALoopThatHoldsALockWaitsUntilTheLoopHasLetGo() throws Exception {
         var lock = new Object();
-        var answer = new CountDownLatch(1);
+        var release = new CountDownLatch(1);
         start(
                 () -> {
-                    await(answer);
+                    await(release);
                     synchronized (lock) {
                         events.add("locked by the handler");
                     }
                 });
         synchronized (lock) {
-            answer.countDown();
+            release.countDown();
             events.add("locked by the loop");
         }
         loop.turn();
@@ -190,10 +190,10 @@ class HandlerThreadsTest {
 
     @Test
     void aHandlerWhoseLoopIsClosedStillFinishes() throws Exception {
-        var answer = new CountDownLatch(1);
-        var waiting = start(() -> await(answer));
+        var release = new CountDownLatch(1);
+        var waiting = start(() -> await(release));
         loop.close();
-        Thread.ofPlatform().start(answer::countDown);
+        Thread.ofPlatform().start(release::countDown);
         assertThat(waiting.join(Duration.ofSeconds(10))).isTrue();
         assertThat(events).isEmpty();
     }
@@ -202,7 +202,7 @@ class HandlerThreadsTest {
     void aRouteThatHoldsItsLoopForTooLongLeavesItForAWhile() throws Exception {
         threads.run(pace, loop, () -> ticker.advance(RoutePace.DEBT_MAX.plusMillis(1)), () -> {});
         assertThat(isCarriedByLoop()).isFalse();
-        ticker.advance(RoutePace.FIRST_AWAY);
+        ticker.advance(RoutePace.FIRST_OFFLOAD);
         assertThat(isCarriedByLoop()).isTrue();
     }
 
@@ -218,11 +218,11 @@ class HandlerThreadsTest {
 
     @Test
     void timeSpentWaitingIsNotHeldAgainstARoute() {
-        var answer = new CountDownLatch(1);
-        threads.run(pace, loop, () -> await(answer), () -> {});
+        var release = new CountDownLatch(1);
+        threads.run(pace, loop, () -> await(release), () -> {});
         ticker.advance(RoutePace.DEBT_MAX.multipliedBy(2));
-        answer.countDown();
-        assertThat(pace.isAway()).isFalse();
+        release.countDown();
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     @Test
@@ -289,7 +289,7 @@ class HandlerThreadsTest {
 
     private void forwardWhileAlive(Thread thread) {
         while (thread.isAlive()) {
-            ticker.advance(LoopWatch.PAUSE);
+            ticker.advance(LoopWatch.CHECK_INTERVAL);
             Thread.onSpinWait();
         }
     }
@@ -316,7 +316,7 @@ class HandlerThreadsTest {
     }
 
     /** An event loop that the test runs step by step on its own thread. */
-    private static final class HandLoop implements Executor {
+    private static final class ManualLoop implements Executor {
         private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
         private volatile boolean closed;
         private volatile boolean isTurning;

@@ -22,34 +22,34 @@ class ParallelismTest {
     @Test
     void fallsWhenNoThreadHasWaitedForAWhile() {
         parallelism.raise();
-        calm(Parallelism.CALM_LOOKS_MIN - 1, 0);
+        quietChecks(Parallelism.QUIET_CHECKS_MIN - 1, 0);
         assertThat(parallelism.isRaised()).isTrue();
-        calm(1, 0);
+        quietChecks(1, 0);
         assertThat(parallelism.current()).isEqualTo(2);
     }
 
     @Test
     void keepsAThreadForEachThatStillComputes() {
         parallelism.raise();
-        parallelism.calm(7);
-        calm(Parallelism.CALM_LOOKS_MIN, 3);
+        parallelism.onQuietCheck(7);
+        quietChecks(Parallelism.QUIET_CHECKS_MIN, 3);
         assertThat(parallelism.current()).isEqualTo(5);
     }
 
     @Test
     void fallsLaterWhereItFellTooEarly() {
         parallelism.raise();
-        calm(Parallelism.CALM_LOOKS_MIN, 0);
+        quietChecks(Parallelism.QUIET_CHECKS_MIN, 0);
         parallelism.raise();
-        calm(Parallelism.CALM_LOOKS_MIN, 0);
+        quietChecks(Parallelism.QUIET_CHECKS_MIN, 0);
         assertThat(parallelism.isRaised()).isTrue();
-        calm(Parallelism.CALM_LOOKS_MIN, 0);
+        quietChecks(Parallelism.QUIET_CHECKS_MIN, 0);
         assertThat(parallelism.isRaised()).isFalse();
     }
 
-    private void calm(int looks, int inUse) {
-        for (int i = 0; i < looks; i++) {
-            parallelism.calm(inUse);
+    private void quietChecks(int checks, int inUse) {
+        for (int i = 0; i < checks; i++) {
+            parallelism.onQuietCheck(inUse);
         }
     }
 }

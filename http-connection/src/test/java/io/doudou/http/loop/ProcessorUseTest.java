@@ -22,10 +22,10 @@ class ProcessorUseTest {
         isOver = true;
     }
 
-    private boolean isReal(Thread handler) {
-        var isReal = use.isReal(handler);
+    private boolean isComputing(Thread handler) {
+        var isComputing = use.isComputing(handler);
         use.forgetOthers();
-        return isReal;
+        return isComputing;
     }
 
     private void compute() {
@@ -42,34 +42,34 @@ class ProcessorUseTest {
     }
 
     @Test
-    void aVirtualThreadThatComputesIsNamedWhenItHasUsedTheProcessorForLong() throws Exception {
+    void aVirtualThreadCountsAsComputingAfterEnoughCpuTime() throws Exception {
         var handler = Thread.startVirtualThread(this::compute);
         begun.await();
-        assertThat(isReal(handler)).isFalse();
-        while (!isReal(handler)) {
+        assertThat(isComputing(handler)).isFalse();
+        while (!isComputing(handler)) {
             Thread.onSpinWait();
         }
     }
 
     @Test
-    void aThreadThatGetsNoProcessorIsNotNamed() throws Exception {
+    void aParkedThreadCountsOnlyAfterManyChecks() throws Exception {
         var handler = Thread.ofPlatform().start(this::block);
         eventually(() -> handler.getState() == Thread.State.WAITING);
-        for (int i = 0; i < ProcessorUse.BLOCKED_ASKS; i++) {
-            assertThat(isReal(handler)).isFalse();
+        for (int i = 0; i < ProcessorUse.BLOCKED_CHECKS; i++) {
+            assertThat(isComputing(handler)).isFalse();
         }
         // It is in a native method all the time.
-        assertThat(isReal(handler)).isTrue();
+        assertThat(isComputing(handler)).isTrue();
         isOver = true;
         LockSupport.unpark(handler);
     }
 
     @Test
-    void aVirtualThreadThatWaitsForAPlatformThreadIsNotNamed() throws Exception {
+    void anUnmountedVirtualThreadNeverCountsAsComputing() throws Exception {
         var handler = Thread.startVirtualThread(this::block);
         eventually(() -> handler.getState() == Thread.State.WAITING);
-        for (int i = 0; i < 2 * ProcessorUse.BLOCKED_ASKS; i++) {
-            assertThat(isReal(handler)).isFalse();
+        for (int i = 0; i < 2 * ProcessorUse.BLOCKED_CHECKS; i++) {
+            assertThat(isComputing(handler)).isFalse();
         }
         isOver = true;
         LockSupport.unpark(handler);

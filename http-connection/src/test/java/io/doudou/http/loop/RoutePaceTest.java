@@ -18,7 +18,7 @@ class RoutePaceTest {
     @Test
     void quickRunsKeepARouteOnTheLoop() {
         quick(100_000);
-        assertThat(pace.isAway()).isFalse();
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     @Test
@@ -26,7 +26,7 @@ class RoutePaceTest {
         held(RoutePace.DEBT_MAX);
         quick(10 * QUICK_RUNS_THAT_PAY_A_LONG_ONE);
         held(LONG);
-        assertThat(pace.isAway()).isFalse();
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     @Test
@@ -35,7 +35,7 @@ class RoutePaceTest {
             held(LONG);
             quick(2 * QUICK_RUNS_THAT_PAY_A_LONG_ONE);
         }
-        assertThat(pace.isAway()).isFalse();
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     @Test
@@ -44,34 +44,34 @@ class RoutePaceTest {
             held(LONG);
             quick(QUICK_RUNS_THAT_PAY_A_LONG_ONE / 2);
         }
-        assertThat(pace.isAway()).isTrue();
+        assertThat(pace.isOffloaded()).isTrue();
     }
 
     @Test
     void oneVeryLongRunMovesARouteToThePool() {
         held(RoutePace.DEBT_MAX.plusMillis(1));
-        assertThat(pace.isAway()).isTrue();
+        assertThat(pace.isOffloaded()).isTrue();
     }
 
     @Test
     void aRouteReturnsWhenItsTimeIsOver() {
         held(RoutePace.DEBT_MAX.plusMillis(1));
-        forward(RoutePace.FIRST_AWAY.minusNanos(1));
-        assertThat(pace.isAway()).isTrue();
+        forward(RoutePace.FIRST_OFFLOAD.minusNanos(1));
+        assertThat(pace.isOffloaded()).isTrue();
         forward(Duration.ofNanos(1));
-        assertThat(pace.isAway()).isFalse();
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     @Test
     void aRouteThatStaysSlowMovesToThePoolSoonerAndForLonger() {
         held(RoutePace.DEBT_MAX.plusMillis(1));
-        forward(RoutePace.FIRST_AWAY);
+        forward(RoutePace.FIRST_OFFLOAD);
         held(RoutePace.DEBT_MAX.dividedBy(2));
-        assertThat(pace.isAway()).isTrue();
-        forward(RoutePace.FIRST_AWAY);
-        assertThat(pace.isAway()).isTrue();
-        forward(RoutePace.FIRST_AWAY);
-        assertThat(pace.isAway()).isFalse();
+        assertThat(pace.isOffloaded()).isTrue();
+        forward(RoutePace.FIRST_OFFLOAD);
+        assertThat(pace.isOffloaded()).isTrue();
+        forward(RoutePace.FIRST_OFFLOAD);
+        assertThat(pace.isOffloaded()).isFalse();
     }
 
     private void quick(int runs) {
@@ -81,11 +81,11 @@ class RoutePaceTest {
     }
 
     private void held(Duration duration) {
-        pace.held(duration.toNanos(), nowNanos);
+        pace.recordRun(duration.toNanos(), nowNanos);
     }
 
     private void forward(Duration duration) {
         nowNanos += duration.toNanos();
-        pace.askToReturn(nowNanos);
+        pace.endOffloadIfDue(nowNanos);
     }
 }

@@ -25,7 +25,7 @@ class BreakerTest {
     }
 
     @Test
-    void aHealthyNodeIsAsked() {
+    void aHealthyNodeAdmitsCalls() {
         breaker.ended(Outcome.ANSWERED);
         assertThat(breaker.admits()).isTrue();
         assertThat(breaker.enter()).isTrue();
@@ -78,7 +78,7 @@ class BreakerTest {
     }
 
     @Test
-    void aTrialOutsideOfARequestNeedsCallsOfTheRequestThatItBegins() {
+    void aTrialWithoutARequestIdAdmitsTheFirstIdThatFollows() {
         fail(3);
         ticker.advance(PAUSE);
         assertThat(breaker.enter()).isTrue();
@@ -87,8 +87,8 @@ class BreakerTest {
         assertThat(inRequest("b", breaker::enter)).isFalse();
     }
 
-    private static boolean inRequest(String id, BooleanSupplier question) {
-        return CallScope.named(id).call(question::getAsBoolean);
+    private static boolean inRequest(String id, BooleanSupplier check) {
+        return CallScope.named(id).call(check::getAsBoolean);
     }
 
     @Test
@@ -149,14 +149,14 @@ class BreakerTest {
     }
 
     @Test
-    void anOpenOneAdmitsSoManyCallsAtATimeWhenThereIsNoOtherNode() {
+    void anOpenBreakerLimitsConcurrentBypassCalls() {
         fail(3);
-        for (int i = 0; i < Breaker.ANYWAY_MAX; i++) {
-            assertThat(breaker.enterAnyway()).isTrue();
+        for (int i = 0; i < Breaker.BYPASS_CALLS_MAX; i++) {
+            assertThat(breaker.enterBypass()).isTrue();
         }
-        assertThat(breaker.enterAnyway()).isFalse();
-        breaker.leftAnyway();
-        assertThat(breaker.enterAnyway()).isTrue();
+        assertThat(breaker.enterBypass()).isFalse();
+        breaker.exitBypass();
+        assertThat(breaker.enterBypass()).isTrue();
         assertThat(breaker.admits()).isFalse();
     }
 

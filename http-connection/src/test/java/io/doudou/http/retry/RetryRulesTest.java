@@ -22,9 +22,9 @@ class RetryRulesTest {
     private final RetryRules rules =
             new RetryRules(2, BACKOFF, Duration.ofMillis(80), new SplittableRandom(1));
 
-    private Optional<Duration> pause(int repeated, ServiceException failure, boolean idempotent) {
+    private Optional<Duration> pause(int retries, ServiceException failure, boolean idempotent) {
         var failed = new RetryRules.Failed(failure, idempotent);
-        return rules.pause(repeated, failed, Optional.empty(), false);
+        return rules.pause(retries, failed, Optional.empty(), false);
     }
 
     @Test
@@ -55,7 +55,7 @@ class RetryRulesTest {
     }
 
     @Test
-    void anotherNodeIsAskedAtOnce() {
+    void aRetryAtAnotherNodeHasNoBackoff() {
         var failed = new RetryRules.Failed(new Unreachable("gone"), true);
         assertThat(rules.pause(0, failed, Optional.of(Duration.ofHours(1)), true))
                 .contains(Duration.ZERO);

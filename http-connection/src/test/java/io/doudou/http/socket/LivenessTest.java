@@ -3,7 +3,7 @@ package io.doudou.http.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.socket.Liveness.Doubt;
-import io.doudou.http.socket.Liveness.Finding;
+import io.doudou.http.socket.Liveness.ProbeResult;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,17 +13,17 @@ class LivenessTest {
 
     @Test
     void aResponseEndsTheDoubtBeforeTheNextProbe() {
-        liveness.listen();
-        liveness.found(Finding.SILENT);
+        liveness.resetResponded();
+        liveness.probed(ProbeResult.SILENT);
         assertThat(liveness.doubt()).isPresent();
-        liveness.heard();
+        liveness.noteResponse();
         assertThat(liveness.doubt()).isEmpty();
     }
 
     @Test
     void aConnectionThatOpensShowsThatTheNodeIsNotCutOff() {
-        liveness.listen();
-        liveness.found(Finding.CUT_OFF);
+        liveness.resetResponded();
+        liveness.probed(ProbeResult.CUT_OFF);
         assertThat(liveness.doubt().filter(Doubt::isCertain)).isPresent();
         liveness.connected();
         assertThat(liveness.doubt().filter(Doubt::isCertain)).isEmpty();

@@ -42,21 +42,21 @@ class PoolTest {
 
         @Override
         public void open(
-                @Nullable Object home,
-                Consumer<Pool.Opened<String>> good,
-                Consumer<ServiceException> bad) {
+                @Nullable Object loop,
+                Consumer<Pool.Opened<String>> onSuccess,
+                Consumer<ServiceException> onFailure) {
             if (!failures.isEmpty()) {
-                bad.accept(failures.remove());
+                onFailure.accept(failures.remove());
                 return;
             }
-            var place = home == null ? LEFT : home;
-            var connection = place + " " + opened.size();
+            var chosenLoop = loop == null ? LEFT : loop;
+            var connection = chosenLoop + " " + opened.size();
             opened.add(connection);
-            good.accept(new Pool.Opened<>(connection, place, capacity));
+            onSuccess.accept(new Pool.Opened<>(connection, chosenLoop, capacity));
         }
 
         @Override
-        public void whenSpent(String connection, Runnable told) {}
+        public void onUnusable(String connection, Runnable result) {}
 
         @Override
         public void close(String connection) {
@@ -66,56 +66,56 @@ class PoolTest {
 
     @Test
     void theConnectionUsedLastIsTakenFirst() throws Exception {
-        var first = pool.take(null, LATER);
-        var second = pool.take(null, LATER);
-        pool.give(first);
-        pool.give(second);
-        assertThat(pool.take(null, LATER)).isSameAs(second);
+        var first = pool.acquire(null, LATER);
+        var second = pool.acquire(null, LATER);
+        pool.release(first);
+        pool.release(second);
+        assertThat(pool.acquire(null, LATER)).isSameAs(second);
     }
 
     @Test
     void aConnectionOfAnotherLoopIsTakenOnlyWhenNoMoreMayBeOpened() throws Exception {
-        pool.give(pool.take(LEFT, LATER));
-        var right = pool.take(RIGHT, LATER);
+        pool.release(pool.acquire(LEFT, LATER));
+        var right = pool.acquire(RIGHT, LATER);
         assertThat(right.connection()).isEqualTo("right 1");
-        assertThat(pool.take(RIGHT, LATER).connection()).isEqualTo("left 0");
+        assertThat(pool.acquire(RIGHT, LATER).connection()).isEqualTo("left 0");
         assertThat(connections.opened).hasSize(2);
     }
 
     @Test
     void aConnectionThatWasSilentForTooLongIsReplaced() throws Exception {
         var silent = Duration.ofSeconds(4);
-        pool.give(pool.take(null, LATER));
+        pool.release(pool.acquire(null, LATER));
         ticker.advance(silent);
-        assertThat(pool.take(null, LATER, silent.toNanos()).connection()).isEqualTo("left 0");
-        pool.give(pool.take(null, LATER));
+        assertThat(pool.acquire(null, LATER, silent.toNanos()).connection()).isEqualTo("left 0");
+        pool.release(pool.acquire(null, LATER));
         ticker.advance(silent.plusMillis(1));
-        assertThat(pool.take(null, LATER, silent.toNanos()).connection()).isEqualTo("left 2");
+        assertThat(pool.acquire(null, LATER, silent.toNanos()).connection()).isEqualTo("left 2");
         assertThat(connections.closed).containsExactly("left 1");
     }
 
     @Test
     void aSilentConnectionForSeveralCallersStays() throws Exception {
         connections.capacity = 100;
-        pool.give(pool.take(null, LATER));
+        pool.release(pool.acquire(null, LATER));
         ticker.advance(Duration.ofSeconds(5));
-        assertThat(pool.take(null, LATER, 1).connection()).isEqualTo("left 0");
+        assertThat(pool.acquire(null, LATER, 1).connection()).isEqualTo("left 0");
         assertThat(connections.closed).isEmpty();
     }
 
     @Test
     void aWaitingCallerGetsTheNextFreeConnection() throws Exception {
-        var one = pool.take(null, LATER);
-        pool.take(null, LATER);
+        var one = pool.acquire(null, LATER);
+        pool.acquire(null, LATER);
         var got = waiting();
-        pool.give(one);
+        pool.release(one);
         assertThat(got.poll(10, TimeUnit.SECONDS)).isEqualTo(one.connection());
     }
 
     @Test
     void aWaitingCallerGetsANewConnectionWhenOneIsLost() throws Exception {
-        var one = pool.take(null, LATER);
-        pool.take(null, LATER);
+        var one = pool.acquire(null, LATER);
+        pool.acquire(null, LATER);
         var got = waiting();
         pool.drop(one);
         assertThat(got.poll(10, TimeUnit.SECONDS)).isEqualTo("left 2");
@@ -124,11 +124,11 @@ class PoolTest {
 
     @Test
     void closingThePoolFailsWaitingCallersAtOnce() throws Exception {
-        pool.take(null, LATER);
-        pool.take(null, LATER);
-        var told = waiting();
+        pool.acquire(null, LATER);
+        pool.acquire(null, LATER);
+        var result = waiting();
         pool.close();
-        assertThat(told.poll(10, TimeUnit.SECONDS)).contains("no calls are sent there any more");
+        assertThat(result.poll(10, TimeUnit.SECONDS)).contains("no calls are sent there any more");
     }
 
     /** Starts a caller that waits for a connection; the queue gets its result or failure. */
@@ -139,7 +139,7 @@ class PoolTest {
                         .start(
                                 () -> {
                                     try {
-                                        got.add(pool.take(null, LATER).connection());
+                                        got.add(pool.acquire(null, LATER).connection());
                                     } catch (Unreachable closed) {
                                         got.add(closed.getMessage());
                                     } catch (InterruptedException interrupted) {
@@ -155,18 +155,18 @@ class PoolTest {
     @Test
     void aFailedConnectIsReportedAndFreesItsSlot() throws Exception {
         connections.failures.add(new Unreachable("refused"));
-        assertThatThrownBy(() -> pool.take(null, LATER)).hasMessage("refused");
+        assertThatThrownBy(() -> pool.acquire(null, LATER)).hasMessage("refused");
         assertThat(pool.connections()).isZero();
-        pool.take(null, LATER);
-        pool.take(null, LATER);
+        pool.acquire(null, LATER);
+        pool.acquire(null, LATER);
         assertThat(pool.connections()).isEqualTo(2);
     }
 
     @Test
     void waitingEndsWithItsLimitAndTheMessageSaysWhatWasInUse() throws Exception {
-        pool.take(null, LATER);
-        pool.take(null, LATER);
-        assertThatThrownBy(() -> pool.take(null, ticker.nanos()))
+        pool.acquire(null, LATER);
+        pool.acquire(null, LATER);
+        assertThatThrownBy(() -> pool.acquire(null, ticker.nanos()))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("all of 2 are in use");
     }
@@ -174,43 +174,47 @@ class PoolTest {
     @Test
     void aMultiplexedConnectionServesSeveralCallers() throws Exception {
         connections.capacity = 3;
-        var seats = List.of(pool.take(null, LATER), pool.take(null, LATER), pool.take(null, LATER));
-        assertThat(seats).containsOnly(seats.getFirst());
-        assertThat(pool.take(null, LATER)).isNotSameAs(seats.getFirst());
-        pool.drop(seats.getFirst());
+        var acquired =
+                List.of(
+                        pool.acquire(null, LATER),
+                        pool.acquire(null, LATER),
+                        pool.acquire(null, LATER));
+        assertThat(acquired).containsOnly(acquired.getFirst());
+        assertThat(pool.acquire(null, LATER)).isNotSameAs(acquired.getFirst());
+        pool.drop(acquired.getFirst());
         assertThat(connections.closed).isEmpty();
     }
 
     @Test
     void idleConnectionsAreClosed() throws Exception {
-        var used = pool.take(null, LATER);
-        pool.give(pool.take(null, LATER));
+        var used = pool.acquire(null, LATER);
+        pool.release(pool.acquire(null, LATER));
         ticker.advance(Duration.ofSeconds(50));
         pool.closeIdle(ticker.nanos() - Duration.ofSeconds(49).toNanos());
         assertThat(connections.closed).containsExactly("left 1");
-        pool.give(used);
+        pool.release(used);
         assertThat(pool.connections()).isEqualTo(1);
     }
 
     @Test
     void aConnectionIsReplacedAfterItsTimeAndNeverWhileItIsUsed() throws Exception {
         var minute = pool(new Lifetime(Duration.ofMinutes(1), 100));
-        var used = minute.take(null, LATER);
-        minute.give(minute.take(null, LATER));
+        var used = minute.acquire(null, LATER);
+        minute.release(minute.acquire(null, LATER));
         ticker.advance(Duration.ofMinutes(1));
         assertThat(connections.closed).isEmpty();
-        minute.give(used);
+        minute.release(used);
         assertThat(connections.closed).containsExactly("left 0");
-        assertThat(minute.take(null, LATER).connection()).isEqualTo("left 2");
+        assertThat(minute.acquire(null, LATER).connection()).isEqualTo("left 2");
         assertThat(connections.closed).containsExactly("left 0", "left 1");
     }
 
     @Test
     void connectionsThatWereOpenedTogetherAreNotReplacedTogether() throws Exception {
         var minute = pool(Lifetime.of(Duration.ofMinutes(1)));
-        var first = minute.take(null, LATER);
-        minute.give(minute.take(null, LATER));
-        minute.give(first);
+        var first = minute.acquire(null, LATER);
+        minute.release(minute.acquire(null, LATER));
+        minute.release(first);
         ticker.advance(Duration.ofMinutes(1).minusMillis(1));
         minute.closeIdle(ticker.nanos() - Duration.ofHours(1).toNanos());
         assertThat(connections.closed).containsExactly("left 1");
@@ -220,7 +224,7 @@ class PoolTest {
     void aConnectionIsReplacedAfterItsCalls() throws Exception {
         var three = pool(new Lifetime(Duration.ofMinutes(1), 3));
         for (int i = 0; i < 7; i++) {
-            three.give(three.take(null, LATER));
+            three.release(three.acquire(null, LATER));
         }
         assertThat(connections.opened).containsExactly("left 0", "left 1", "left 2");
         assertThat(connections.closed).containsExactly("left 0", "left 1");
@@ -230,19 +234,19 @@ class PoolTest {
     void aMultiplexedConnectionIsClosedAfterItsLastCaller() throws Exception {
         connections.capacity = 3;
         var two = pool(new Lifetime(Duration.ofMinutes(1), 1));
-        var first = two.take(null, LATER);
-        var second = two.take(null, LATER);
-        two.give(first);
-        assertThat(two.take(null, LATER)).isNotSameAs(first);
+        var first = two.acquire(null, LATER);
+        var second = two.acquire(null, LATER);
+        two.release(first);
+        assertThat(two.acquire(null, LATER)).isNotSameAs(first);
         assertThat(connections.closed).isEmpty();
-        two.give(second);
+        two.release(second);
         assertThat(connections.closed).containsExactly("left 0");
     }
 
     @Test
     void anIdleConnectionIsClosedAtTheEndOfItsLifetime() throws Exception {
         var minute = pool(new Lifetime(Duration.ofMinutes(1), 100));
-        minute.give(minute.take(null, LATER));
+        minute.release(minute.acquire(null, LATER));
         ticker.advance(Duration.ofMinutes(1));
         minute.closeIdle(ticker.nanos() - Duration.ofHours(1).toNanos());
         assertThat(connections.closed).containsExactly("left 0");
@@ -250,13 +254,13 @@ class PoolTest {
 
     @Test
     void afterTheCloseNothingIsLeftOpen() throws Exception {
-        var used = pool.take(null, LATER);
-        pool.give(pool.take(null, LATER));
+        var used = pool.acquire(null, LATER);
+        pool.release(pool.acquire(null, LATER));
         pool.close();
         pool.close();
         assertThat(connections.closed).containsExactly("left 1");
-        pool.give(used);
+        pool.release(used);
         assertThat(connections.closed).containsExactly("left 1", "left 0");
-        assertThatThrownBy(() -> pool.take(null, LATER)).isInstanceOf(Unreachable.class);
+        assertThatThrownBy(() -> pool.acquire(null, LATER)).isInstanceOf(Unreachable.class);
     }
 }

@@ -36,7 +36,7 @@ class MessageJsonTest {
     void aMessageIsReadFromTheVector() {
         var read = MessageJson.read(VECTOR.getBytes(UTF_8));
         assertThat(Form.topic(read)).isEqualTo("t");
-        assertThat(Form.bare(read).header()).isEqualTo(MESSAGE.header());
+        assertThat(Form.withoutTopic(read).header()).isEqualTo(MESSAGE.header());
         assertThat(read.body()).isEqualTo(MESSAGE.body());
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ScopeHeadersTest {
 
     @Test
-    void theTimeThatIsLeftIsMillisecondsAndNeverNone() {
+    void theTimeoutHeaderIsInMillisecondsAndAtLeastOne() {
         assertThat(ScopeHeaders.timeout(1_500_000_000L)).isEqualTo("1500");
         assertThat(ScopeHeaders.timeout(-5)).isEqualTo("1");
         assertThat(ScopeHeaders.timeoutNanos(HeaderList.of("X-Request-Timeout", "1500")))

@@ -35,7 +35,7 @@ public final class Deliveries implements RequestProtocols {
 
     private final HttpBroker broker;
     private final RequestProtocols others;
-    private final Delivered delivered;
+    private final DeliveryRequest deliveryRequest;
 
     /**
      * @param others recognize calls in other protocols among the other requests
@@ -44,8 +44,9 @@ public final class Deliveries implements RequestProtocols {
         this.broker = broker;
         this.others = others;
         var route = new Route("", "POST", "", ANY, ANY, this::handle);
-        this.delivered =
-                new Delivered(new Endpoint(route, route.handler(), pace, Endpoint.Intake.WHOLE));
+        this.deliveryRequest =
+                new DeliveryRequest(
+                        new Endpoint(route, route.handler(), pace, Endpoint.Intake.WHOLE));
     }
 
     /** The newest format posts to the root path, the others to {@code Form.DELIVERIES}. */
@@ -57,10 +58,10 @@ public final class Deliveries implements RequestProtocols {
                         && (target.startsWith(Form.DELIVERIES)
                                 || (target.startsWith("/?")
                                         && id(target.substring(2)).isPresent()));
-        return isDelivery ? delivered : others.of(head);
+        return isDelivery ? deliveryRequest : others.of(head);
     }
 
-    private record Delivered(Endpoint endpoint) implements ProtocolRequest {
+    private record DeliveryRequest(Endpoint endpoint) implements ProtocolRequest {
 
         @Override
         public Response refused(Response problem) {

@@ -42,7 +42,7 @@ public final class HttpBroker implements Broker {
 
     private final Registry registry;
     private final Supplier<String> address;
-    private final Courier.Office office;
+    private final Courier.Office dispatchContext;
     private final Publishing publishing;
     private final Map<String, SubscriberEndpoint> endpoints = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -63,7 +63,7 @@ public final class HttpBroker implements Broker {
         this.registry = registry;
         this.address = address;
         this.publishing = new Publishing(registry, clients, random, ticker);
-        this.office = new Courier.Office(publishing::publish, ticker, random);
+        this.dispatchContext = new Courier.Office(publishing::publish, ticker, random);
     }
 
     @Override
@@ -77,10 +77,14 @@ public final class HttpBroker implements Broker {
     public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
         requireOpen();
         Broker.requireTopic(topic);
-        var id = "broker-" + new UUID(office.random().nextLong(), office.random().nextLong());
+        var id =
+                "broker-"
+                        + new UUID(
+                                dispatchContext.random().nextLong(),
+                                dispatchContext.random().nextLong());
         var announcements = announcements(topic, terms, id);
-        var courier = new Courier(office, topic, receiver, terms);
-        endpoints.put(id, new SubscriberEndpoint(topic, terms, courier, announcements));
+        var dispatcher = new Courier(dispatchContext, topic, receiver, terms);
+        endpoints.put(id, new SubscriberEndpoint(topic, terms, dispatcher, announcements));
         try {
             announcements.forEach(registry::register);
         } catch (RuntimeException refused) {
@@ -140,11 +144,11 @@ public final class HttpBroker implements Broker {
         var endpoint = endpoints.get(id);
         return endpoint == null || !endpoint.topic().equals(Form.topic(message))
                 ? SubscriberEndpoint.Receipt.GONE
-                : endpoint.deliver(Form.bare(message));
+                : endpoint.deliver(Form.withoutTopic(message));
     }
 
     /** The subscriptions of this process to {@code topic}, by id. */
-    Set<String> own(String topic) {
+    Set<String> localSubscriptions(String topic) {
         return endpoints.entrySet().stream()
                 .filter(endpoint -> endpoint.getValue().topic().equals(topic))
                 .map(Map.Entry::getKey)
@@ -152,7 +156,7 @@ public final class HttpBroker implements Broker {
     }
 
     /** The subscriptions to {@code topic} in the registry, by id. */
-    Set<String> known(String topic) {
+    Set<String> registeredSubscriptions(String topic) {
         return publishing.subscribers(topic).stream()
                 .map(Subscriber::id)
                 .collect(Collectors.toSet());

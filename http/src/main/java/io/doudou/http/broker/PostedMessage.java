@@ -22,7 +22,7 @@ import java.util.Optional;
 final class PostedMessage {
 
     /** How long the sender waits for one subscriber, whose server gives up earlier. */
-    private static final Duration POST_LIMIT = Duration.ofSeconds(65);
+    private static final Duration POST_TIMEOUT = Duration.ofSeconds(65);
 
     private final Clients clients;
     private final String topic;
@@ -43,8 +43,10 @@ final class PostedMessage {
 
     private static TimeLimit limit(String topic, Ticker ticker) {
         var left =
-                CallScope.current().remaining(ticker).filter(own -> own.compareTo(POST_LIMIT) < 0);
-        var duration = left.orElse(POST_LIMIT);
+                CallScope.current()
+                        .remaining(ticker)
+                        .filter(own -> own.compareTo(POST_TIMEOUT) < 0);
+        var duration = left.orElse(POST_TIMEOUT);
         return new TimeLimit(
                 ticker.nanos() + duration.toNanos(),
                 left.isPresent(),
@@ -60,7 +62,7 @@ final class PostedMessage {
      * @return the status of its response
      * @throws io.doudou.fault.ServiceException when there is none
      */
-    int to(Subscriber subscriber) {
+    int sendTo(Subscriber subscriber) {
         var form = subscriber.form();
         var request =
                 new Outgoing(
@@ -82,7 +84,7 @@ final class PostedMessage {
     }
 
     /** The error message for a subscriber that responded without taking the message. */
-    String refusal(Subscriber subscriber, int status) {
+    String refusalMessage(Subscriber subscriber, int status) {
         return "a subscriber of "
                 + topic
                 + " at "
@@ -92,7 +94,7 @@ final class PostedMessage {
     }
 
     /** Whether the time limit has passed. */
-    boolean isOver() {
+    boolean isTimedOut() {
         return limit.leftNanos(ticker.nanos()) <= 0;
     }
 }

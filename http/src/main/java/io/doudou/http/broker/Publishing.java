@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class Publishing implements Backlogs.Sender, AutoCloseable {
 
     /** How often unneeded connections are closed. */
-    private static final Duration CLEANING = Duration.ofSeconds(10);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofSeconds(10);
 
     /** The most topics for which a lack of subscribers is logged. */
     private static final int UNSUBSCRIBED_MAX = 1000;
@@ -48,7 +48,7 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
     private final Ticker ticker;
     private final Subscribers subscribers;
     private final Backlogs backlogs;
-    private final AtomicLong nextCleaning;
+    private final AtomicLong nextCleanupNanos;
 
     /** The topics that were logged as having no subscribers. */
     private final Set<String> unsubscribed = ConcurrentHashMap.newKeySet();
@@ -60,9 +60,9 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
         this.clients = clients;
         this.random = random;
         this.ticker = ticker;
-        this.subscribers = new Subscribers(registry, clients::giveUpDirect, ticker);
+        this.subscribers = new Subscribers(registry, clients::abortDirect, ticker);
         this.backlogs = new Backlogs(this, ticker);
-        this.nextCleaning = new AtomicLong(ticker.nanos());
+        this.nextCleanupNanos = new AtomicLong(ticker.nanos());
     }
 
     /** The subscribers in the registry. */
@@ -78,19 +78,19 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
     public boolean publish(String topic, Message message) {
         var groups = subscribers.groups(topic).keySet();
         closeUnused();
-        var kept = backlogs.keep(topic, queues(groups), message);
+        var backlogged = backlogs.keep(topic, queues(groups), message);
         var posted = new PostedMessage(clients, topic, message, ticker);
-        var sendings =
+        var sends =
                 groups.stream()
-                        .filter(group -> !kept.contains(group.queue()))
+                        .filter(group -> !backlogged.contains(group.queue()))
                         .<Runnable>map(group -> () -> send(posted, topic, group, message))
                         .toList();
-        if (sendings.size() == 1) {
-            sendings.getFirst().run();
+        if (sends.size() == 1) {
+            sends.getFirst().run();
         } else {
-            runAll(topic, sendings);
+            runAll(topic, sends);
         }
-        var hasSubscribers = !groups.isEmpty() || !kept.isEmpty();
+        var hasSubscribers = !groups.isEmpty() || !backlogged.isEmpty();
         logIfUnsubscribed(topic, hasSubscribers);
         return hasSubscribers;
     }
@@ -131,13 +131,13 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
         }
     }
 
-    private static void runAll(String topic, List<Runnable> sendings) {
-        var tasks = sendings.stream().map(Publishing::started).toList();
+    private static void runAll(String topic, List<Runnable> sends) {
+        var tasks = sends.stream().map(Publishing::started).toList();
         var failures = tasks.stream().flatMap(task -> failure(task).stream()).toList();
         if (failures.isEmpty()) {
             return;
         }
-        if (failures.size() == sendings.size()) {
+        if (failures.size() == sends.size()) {
             throw failures.getFirst();
         }
         throw new Unknown(
@@ -170,10 +170,11 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
     /** Periodically closes connections to processes that have no subscriptions. */
     private void closeUnused() {
         var now = ticker.nanos();
-        var due = nextCleaning.get();
-        if (now - due >= 0 && nextCleaning.compareAndSet(due, now + CLEANING.toNanos())) {
+        var due = nextCleanupNanos.get();
+        if (now - due >= 0
+                && nextCleanupNanos.compareAndSet(due, now + CLEANUP_INTERVAL.toNanos())) {
             var known = subscribers.addresses();
-            clients.keepDirect(known::contains);
+            clients.retainDirect(known::contains);
         }
     }
 

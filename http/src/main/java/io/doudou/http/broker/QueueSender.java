@@ -33,7 +33,7 @@ final class QueueSender {
     private static final int FAILURES_MAX = 3;
 
     private static final Duration BACKOFF = Duration.ofMillis(20);
-    private static final int DOUBLED_MAX = 5;
+    private static final int DOUBLINGS_MAX = 5;
 
     private static final int NOT_FOUND = 404;
     private static final int DEAD_LETTER = 500;
@@ -73,44 +73,44 @@ final class QueueSender {
     boolean run() {
         var end = ticker.nanos() + PUBLISH_WAIT.toNanos();
         for (int round = 1; ; round++) {
-            var left = left();
-            if (left.isEmpty() || goRound(left)) {
-                return !left.isEmpty();
+            var remaining = remainingMembers();
+            if (remaining.isEmpty() || tryEach(remaining)) {
+                return !remaining.isEmpty();
             }
             var reason = failure;
             if (reason != null) {
-                if (isDead(left, reason)) {
+                if (isDead(remaining, reason)) {
                     return false;
                 }
                 if (reason instanceof Cancelled || end - ticker.nanos() <= 0) {
                     throw reason;
                 }
-                pause(round);
+                backOff(round);
             }
         }
     }
 
-    private List<Subscriber> left() {
+    private List<Subscriber> remainingMembers() {
         return members.get().stream().filter(each -> !gone.contains(each.id())).toList();
     }
 
     /** Tries the members in turn, beginning with a random one; true when one took it. */
-    private boolean goRound(List<Subscriber> left) {
+    private boolean tryEach(List<Subscriber> remaining) {
         failure = null;
-        var first = random.nextInt(left.size());
-        for (int i = 0; i < left.size(); i++) {
-            if (isTaken(left.get((first + i) % left.size()))) {
+        var first = random.nextInt(remaining.size());
+        for (int i = 0; i < remaining.size(); i++) {
+            if (isAccepted(remaining.get((first + i) % remaining.size()))) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean isTaken(Subscriber member) {
+    private boolean isAccepted(Subscriber member) {
         try {
-            return isTaken(member, posted.to(member));
+            return isAccepted(member, posted.sendTo(member));
         } catch (Unreachable | Unknown lost) {
-            if (posted.isOver()) {
+            if (posted.isTimedOut()) {
                 throw lost;
             }
             failure = lost;
@@ -119,24 +119,24 @@ final class QueueSender {
         }
     }
 
-    private boolean isTaken(Subscriber member, int status) {
+    private boolean isAccepted(Subscriber member, int status) {
         failuresSinceResponse = 0;
         if (status / 100 == 2 || status == DEAD_LETTER) {
             return true;
         } else if (status == NOT_FOUND) {
             gone.add(member.id());
         } else if (status < DEAD_LETTER || status == UNAVAILABLE) {
-            failure = new Unreachable(posted.refusal(member, status));
+            failure = new Unreachable(posted.refusalMessage(member, status));
         } else {
             // A timeout, or the failure of a proxy: the receiver may have the message.
-            throw new Unknown(posted.refusal(member, status));
+            throw new Unknown(posted.refusalMessage(member, status));
         }
         return false;
     }
 
     /** Whether the only subscriber is dead, and merely its registration has not expired yet. */
-    private boolean isDead(List<Subscriber> left, ServiceException reason) {
-        var isAlone = left.size() == 1 && left.getFirst().queue().isEmpty();
+    private boolean isDead(List<Subscriber> remaining, ServiceException reason) {
+        var isAlone = remaining.size() == 1 && remaining.getFirst().queue().isEmpty();
         var isDead =
                 isAlone && failuresSinceResponse >= FAILURES_MAX && reason instanceof Unreachable;
         if (isDead) {
@@ -145,8 +145,8 @@ final class QueueSender {
         return isDead;
     }
 
-    private void pause(int round) {
-        var full = BACKOFF.toNanos() << Math.min(round, DOUBLED_MAX);
+    private void backOff(int round) {
+        var full = BACKOFF.toNanos() << Math.min(round, DOUBLINGS_MAX);
         try {
             ticker.sleep(Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1)));
         } catch (InterruptedException stopped) {

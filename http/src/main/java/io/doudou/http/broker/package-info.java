@@ -2,7 +2,7 @@
  * The broker that needs no server: a publisher looks its subscribers up in the registry and posts
  * to each of them, as go-micro's HTTP broker does in all its versions.
  *
- * <p>Sees {@code http}, {@code http.client}, {@code http.dispatch}, {@code http.loop}, {@code
+ * <p>Uses {@code http}, {@code http.client}, {@code http.dispatch}, {@code http.loop}, {@code
  * http.socket}, {@code http.text} and {@code http.topic}. Begin with {@link
  * io.doudou.http.broker.HttpBroker}.
  */

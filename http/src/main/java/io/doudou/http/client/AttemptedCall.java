@@ -16,7 +16,7 @@ import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeTransport;
 import io.doudou.http.socket.SocketLink;
 import io.doudou.http.socket.TimeLimit;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.protocol.CallMetadata;
 import io.doudou.protocol.HttpResponse;
 import io.doudou.protocol.Link;
@@ -70,7 +70,7 @@ record AttemptedCall(
     @Override
     public HeaderList headers() {
         var headers = request.headers().copy();
-        FieldText.check(headers);
+        HeaderSyntax.check(headers);
         return headers;
     }
 
@@ -84,7 +84,7 @@ record AttemptedCall(
         all.forEach(
                 (name, value) -> {
                     // Other entries are sent only in the header "baggage".
-                    if (CallMetadata.isMetadata(name) && FieldText.isToken(name)) {
+                    if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
                         named.put(name, value);
                     }
                 });
@@ -132,8 +132,8 @@ record AttemptedCall(
 
     @Override
     public OptionalLong leftNanos() {
-        var isLasting = isReceiving() || isSending();
-        return limit.ofCaller() || !isLasting
+        var isStreaming = isReceiving() || isSending();
+        return limit.ofCaller() || !isStreaming
                 ? OptionalLong.of(limit.leftNanos(ticker.nanos()))
                 : OptionalLong.empty();
     }
@@ -163,7 +163,7 @@ record AttemptedCall(
                         Optional.empty());
         var shape = isReceiving() ? NodeResponse.Shape.ITEMS : NodeResponse.Shape.WHOLE;
         return new PostedResponse(
-                new HttpNodeClient(connections()).send(posted, limit.told(), shape));
+                new HttpNodeClient(connections()).send(posted, limit.inRequest(), shape));
     }
 
     private NodeConnections connections() {

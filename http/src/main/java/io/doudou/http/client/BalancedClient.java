@@ -109,12 +109,12 @@ final class BalancedClient implements Client, AutoCloseable {
         private final List<ServiceException> failures = new ArrayList<>(0);
         private Set<String> tried = Set.of();
         private Optional<Duration> retryAfter = Optional.empty();
-        private boolean repeatable;
+        private boolean retryable;
         private boolean isNodeLost;
         // Whether the attempt found no free connection, for which the node is not to blame.
         private boolean isWithoutConnection;
         // Whether the attempt bypasses an open circuit breaker, because those of all nodes are.
-        private boolean isAnyway;
+        private boolean bypassesBreaker;
 
         Attempts(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
             this.request = request;
@@ -124,25 +124,25 @@ final class BalancedClient implements Client, AutoCloseable {
 
         NodeResponse attempt() {
             retryAfter = Optional.empty();
-            repeatable = false;
+            retryable = false;
             isNodeLost = false;
             isWithoutConnection = false;
-            isAnyway = false;
+            bypassesBreaker = false;
             peers.requireOpen();
             var peer = choose();
-            repeatable = true;
-            var response = sent(peer, attemptLimit());
-            repeatable = RetryRules.Failed.isPassing(response.status());
+            retryable = true;
+            var response = sendTo(peer, attemptLimit());
+            retryable = RetryRules.Failed.isTransient(response.status());
             retryAfter = RetryAfter.of(response.headers(), ticker.now());
             try {
-                return ResponseReader.good(response);
+                return ResponseReader.requireSuccess(response);
             } catch (ServiceException failure) {
                 failure.initOrigin(service, peer.node().address());
                 throw failure;
             }
         }
 
-        private NodeResponse sent(Peer peer, TimeLimit attemptLimit) {
+        private NodeResponse sendTo(Peer peer, TimeLimit attemptLimit) {
             selector.started(peer.node());
             try {
                 var response =
@@ -151,20 +151,20 @@ final class BalancedClient implements Client, AutoCloseable {
                                 peer.node(),
                                 failures.size() + 1,
                                 request,
-                                sent -> peer.client().send(sent, attemptLimit, shape));
-                ended(peer, Optional.of(outcome(response)));
+                                outgoing -> peer.client().send(outgoing, attemptLimit, shape));
+                recordOutcome(peer, Optional.of(outcome(response)));
                 return response;
             } catch (ServiceException failure) {
                 failed(peer, failure, attemptLimit);
                 throw failure;
-            } catch (RuntimeException mistake) {
+            } catch (RuntimeException unexpected) {
                 // The exception comes from a filter or from the request itself: the node is not to
                 // blame.
-                ended(peer, Optional.empty());
-                throw mistake;
+                recordOutcome(peer, Optional.empty());
+                throw unexpected;
             } finally {
-                if (isAnyway) {
-                    peer.breaker().leftAnyway();
+                if (bypassesBreaker) {
+                    peer.breaker().exitBypass();
                 }
             }
         }
@@ -175,13 +175,14 @@ final class BalancedClient implements Client, AutoCloseable {
                 failure.initOrigin(service, peer.node().address());
             }
             isWithoutConnection = failure instanceof Unreachable && failure.node().isEmpty();
-            var isLate = attemptLimit.leftNanos(ticker.nanos()) <= 0;
-            isNodeLost = !isLate && (failure instanceof Unreachable || failure instanceof Unknown);
-            ended(
+            var isTimedOut = attemptLimit.leftNanos(ticker.nanos()) <= 0;
+            isNodeLost =
+                    !isTimedOut && (failure instanceof Unreachable || failure instanceof Unknown);
+            recordOutcome(
                     peer,
                     isWithoutConnection
                             ? Optional.empty()
-                            : isLate ? Optional.of(Outcome.FAILED) : outcomeOf(peer, failure));
+                            : isTimedOut ? Optional.of(Outcome.FAILED) : outcomeOf(peer, failure));
         }
 
         /** Empty when the failure says nothing about the node. */
@@ -196,7 +197,7 @@ final class BalancedClient implements Client, AutoCloseable {
             };
         }
 
-        private void ended(Peer peer, Optional<Outcome> outcome) {
+        private void recordOutcome(Peer peer, Optional<Outcome> outcome) {
             if (outcome.isEmpty()) {
                 peer.breaker().undecided();
             } else if (peer.breaker().ended(outcome.get())) {
@@ -214,10 +215,10 @@ final class BalancedClient implements Client, AutoCloseable {
             var failed = new RetryRules.Failed(failure, request.idempotent());
             var pause =
                     rules.pause(failures.size(), failed, retryAfter, hasOtherNode())
-                            .filter(wait -> repeatable && !isSpent() && !peers.isClosed())
+                            .filter(wait -> retryable && !isBodyConsumed() && !peers.isClosed())
                             .filter(wait -> !isWithoutConnection || hasOtherNode())
                             .filter(wait -> limit.leftNanos(ticker.nanos()) > wait.toNanos());
-            if (pause.isEmpty() || !(isFree() || budget.spend())) {
+            if (pause.isEmpty() || !(isExemptFromBudget() || budget.spend())) {
                 failures.forEach(failure::addSuppressed);
                 throw failure;
             }
@@ -226,7 +227,7 @@ final class BalancedClient implements Client, AutoCloseable {
         }
 
         /** Whether streamed request values were sent already, which rules out a retry. */
-        private boolean isSpent() {
+        private boolean isBodyConsumed() {
             return request.content() instanceof ItemBody items && items.isBegun();
         }
 
@@ -234,7 +235,7 @@ final class BalancedClient implements Client, AutoCloseable {
          * Whether the retry is exempt from the retry budget. When a node stops, all its calls fail
          * over at once, because none of them loads a node twice.
          */
-        private boolean isFree() {
+        private boolean isExemptFromBudget() {
             return isNodeLost && hasOtherNode();
         }
 
@@ -269,10 +270,16 @@ final class BalancedClient implements Client, AutoCloseable {
 
         /** Chooses a node after examining all of them. */
         private Peer choose(Peers.View view) {
-            var peer = entered(view, lost -> candidates(view, tried, lost), Breaker::enter);
+            var peer =
+                    selectAdmitted(
+                            view, excluded -> candidates(view, tried, excluded), Breaker::enter);
             if (peer == null) {
-                peer = entered(view, lost -> remaining(view, tried, lost), Breaker::enterAnyway);
-                isAnyway = peer != null;
+                peer =
+                        selectAdmitted(
+                                view,
+                                excluded -> remaining(view, tried, excluded),
+                                Breaker::enterBypass);
+                bypassesBreaker = peer != null;
             }
             if (peer == null) {
                 throw noNode(view);
@@ -284,21 +291,23 @@ final class BalancedClient implements Client, AutoCloseable {
         /**
          * Asks the selector for nodes until a circuit breaker admits the call.
          *
-         * @param without the nodes to choose from, excluding those whose breaker refused
+         * @param candidatesWithout the nodes to choose from, excluding those whose breaker refused
          * @return null when there is none
          */
-        private @Nullable Peer entered(
+        private @Nullable Peer selectAdmitted(
                 Peers.View view,
-                Function<Set<String>, List<Node>> without,
+                Function<Set<String>, List<Node>> candidatesWithout,
                 Predicate<Breaker> enter) {
-            Set<String> lost = Set.of();
-            for (var nodes = without.apply(lost); !nodes.isEmpty(); nodes = without.apply(lost)) {
+            Set<String> excluded = Set.of();
+            for (var nodes = candidatesWithout.apply(excluded);
+                    !nodes.isEmpty();
+                    nodes = candidatesWithout.apply(excluded)) {
                 var node = selector.select(nodes, tried);
                 var peer = view.peers().get(node.id());
                 if (peer != null && enter.test(peer.breaker())) {
                     return peer;
                 }
-                lost = plus(lost, node);
+                excluded = plus(excluded, node);
             }
             return null;
         }
@@ -309,7 +318,7 @@ final class BalancedClient implements Client, AutoCloseable {
 
         private TimeLimit attemptLimit() {
             var own = attemptTimeout.isZero() ? limit : limit.or(limitOfAttempt());
-            return request.idempotent() ? own.orElsewhere(this) : own;
+            return request.idempotent() ? own.withFailover(this) : own;
         }
 
         private TimeLimit limitOfAttempt() {
@@ -327,7 +336,7 @@ final class BalancedClient implements Client, AutoCloseable {
         public boolean getAsBoolean() {
             var view = peers.current();
             return failures.size() < rules.retriesMax()
-                    && !isSpent()
+                    && !isBodyConsumed()
                     && view.nodes().stream()
                             .anyMatch(node -> !tried.contains(node.id()) && view.isHealthy(node));
         }
@@ -353,26 +362,26 @@ final class BalancedClient implements Client, AutoCloseable {
 
     /**
      * Candidates in order of preference: healthy and untried, then untried, then any that the
-     * circuit breaker admits; always without {@code lost}.
+     * circuit breaker admits; always without {@code excluded}.
      */
-    private static List<Node> candidates(Peers.View view, Set<String> tried, Set<String> lost) {
-        var admitted = admitted(view, lost);
+    private static List<Node> candidates(Peers.View view, Set<String> tried, Set<String> excluded) {
+        var admitted = admitted(view, excluded);
         var untried = admitted.stream().filter(node -> !tried.contains(node.id())).toList();
         var healthy = untried.stream().filter(view::isHealthy).toList();
         return !healthy.isEmpty() ? healthy : !untried.isEmpty() ? untried : admitted;
     }
 
     /** All nodes, because no circuit breaker admits a call: untried ones if there are any. */
-    private static List<Node> remaining(Peers.View view, Set<String> tried, Set<String> lost) {
-        var all = view.nodes().stream().filter(node -> !lost.contains(node.id())).toList();
+    private static List<Node> remaining(Peers.View view, Set<String> tried, Set<String> excluded) {
+        var all = view.nodes().stream().filter(node -> !excluded.contains(node.id())).toList();
         var untried = all.stream().filter(node -> !tried.contains(node.id())).toList();
         return untried.isEmpty() ? all : untried;
     }
 
-    /** Nodes whose circuit breaker admits a call, without {@code lost}. */
-    private static List<Node> admitted(Peers.View view, Set<String> lost) {
+    /** Nodes whose circuit breaker admits a call, without {@code excluded}. */
+    private static List<Node> admitted(Peers.View view, Set<String> excluded) {
         return view.nodes().stream()
-                .filter(node -> view.admits(node) && !lost.contains(node.id()))
+                .filter(node -> view.admits(node) && !excluded.contains(node.id()))
                 .toList();
     }
 
@@ -395,7 +404,7 @@ final class BalancedClient implements Client, AutoCloseable {
             return "all nodes of "
                     + service
                     + " have failed repeatedly, and "
-                    + Breaker.ANYWAY_MAX
+                    + Breaker.BYPASS_CALLS_MAX
                     + " calls already wait for a response of each: "
                     + view.nodes().stream().map(Node::address).toList();
         }

@@ -28,8 +28,8 @@ public final class CallFilters {
     }
 
     /** Records a span for each attempt from now on. */
-    public void trace(Tracing by) {
-        tracing = by;
+    public void trace(Tracing recorder) {
+        tracing = recorder;
     }
 
     /**
@@ -43,13 +43,13 @@ public final class CallFilters {
             int number,
             Outgoing request,
             Function<Outgoing, NodeResponse> send) {
-        var by = tracing;
-        if (by == null && list.isEmpty()) {
+        var recorder = tracing;
+        if (recorder == null && list.isEmpty()) {
             return send.apply(request);
         }
         var attempt = new Attempt(service, node, number, request);
         var chain = new Chain(attempt, send);
-        return by == null ? chain.run() : TracedAttempt.run(by, attempt, chain::run);
+        return recorder == null ? chain.run() : TracedAttempt.run(recorder, attempt, chain::run);
     }
 
     /** One attempt on its way through the filters. */
@@ -75,9 +75,9 @@ public final class CallFilters {
             if (index < list.size()) {
                 list.get(index).around(attempt, () -> step(index + 1));
             } else {
-                var got = send.apply(attempt.request());
-                attempt.answered(got.status());
-                response = got;
+                var received = send.apply(attempt.request());
+                attempt.answered(received.status());
+                response = received;
             }
         }
     }

@@ -14,11 +14,11 @@ import java.util.Optional;
  *
  * @param name the name of the transport, which nodes announce in their metadata {@code transport};
  *     without a transport it is {@code http}, or the name of a protocol that uses HTTP
- * @param other the transport; empty for HTTP only
+ * @param customTransport the transport; empty for HTTP only
  * @param protocols the protocols by name, for nodes that are not called by their routes
  */
 public record CallProtocols(
-        String name, Optional<Transport> other, Map<String, Protocol> protocols) {
+        String name, Optional<Transport> customTransport, Map<String, Protocol> protocols) {
 
     /** The name in the metadata of nodes that are called over HTTP; it may be missing. */
     public static final String HTTP = "http";
@@ -64,11 +64,11 @@ public record CallProtocols(
      * @throws IllegalArgumentException when this application has another one
      */
     Transport transport(String wanted) {
-        if (other.isEmpty() || !name.equals(wanted)) {
+        if (customTransport.isEmpty() || !name.equals(wanted)) {
             throw new IllegalArgumentException(
                     "it is reached by the transport %s, but this application has %s (GDD_TRANSPORT)"
                             .formatted(wanted, name));
         }
-        return other.get();
+        return customTransport.get();
     }
 }

@@ -55,7 +55,7 @@ public final class Clients implements AutoCloseable {
     private final Registry registry;
     private final CallProtocols protocols;
     private final Codecs codecs;
-    private final String usualCodec;
+    private final String defaultCodec;
     private final Dialer dialer;
     private final ForwardProxies proxies;
     private final ClientLimits limits;
@@ -64,10 +64,10 @@ public final class Clients implements AutoCloseable {
     private final RandomGenerator random;
     private final Ticker ticker;
     private final Workers workers;
-    private final Future<?> cleaning;
+    private final Future<?> cleanupTask;
     private final CallFilters filters = new CallFilters();
     private final Map<String, BalancedClient> clients = new ConcurrentHashMap<>();
-    private final Queue<BalancedClient> chosen = new ConcurrentLinkedQueue<>();
+    private final Queue<BalancedClient> selectionClients = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeConnections> direct = new ConcurrentHashMap<>();
 
     /**
@@ -86,7 +86,7 @@ public final class Clients implements AutoCloseable {
         this.registry = registry;
         this.protocols = protocols;
         this.codecs = codecs;
-        this.usualCodec = settings.get(ClientOptions.RPC_CODEC);
+        this.defaultCodec = settings.get(ClientOptions.RPC_CODEC);
         this.random = random;
         this.ticker = ticker;
         this.workers = new Workers(ticker);
@@ -103,10 +103,11 @@ public final class Clients implements AutoCloseable {
                 new Breaker.Rules(
                         settings.get(ClientOptions.BREAKER_FAILURES),
                         settings.get(ClientOptions.BREAKER_PAUSE));
-        var pause = Math.max(100, limits.idleTimeout().toMillis() / 2);
-        this.cleaning =
+        var intervalMillis = Math.max(100, limits.idleTimeout().toMillis() / 2);
+        this.cleanupTask =
                 engine.loops()
-                        .scheduleAtFixedRate(this::clean, pause, pause, TimeUnit.MILLISECONDS);
+                        .scheduleAtFixedRate(
+                                this::clean, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     private static ClientTls tls(Settings settings) {
@@ -130,9 +131,9 @@ public final class Clients implements AutoCloseable {
 
     /** The client of a service, which is created once. */
     public Client client(String service) {
-        var known = clients.get(service);
-        return known != null
-                ? known
+        var cached = clients.get(service);
+        return cached != null
+                ? cached
                 : clients.computeIfAbsent(service, name -> open(name, Selection.ANY));
     }
 
@@ -149,7 +150,7 @@ public final class Clients implements AutoCloseable {
     /** A new client of a service, with its own selection of nodes. */
     public Client client(String service, Selection selection) {
         var client = open(service, selection);
-        chosen.add(client);
+        selectionClients.add(client);
         return client;
     }
 
@@ -166,7 +167,7 @@ public final class Clients implements AutoCloseable {
     }
 
     /** Closes the clients of addresses that are no longer needed. */
-    public void keepDirect(Predicate<String> needed) {
+    public void retainDirect(Predicate<String> needed) {
         for (var address : List.copyOf(direct.keySet())) {
             if (!needed.test(address)) {
                 endDirect(address, Sighting.Status.LEFT);
@@ -175,7 +176,7 @@ public final class Clients implements AutoCloseable {
     }
 
     /** Ends the calls in progress to an address whose process is dead. */
-    public void giveUpDirect(String address) {
+    public void abortDirect(String address) {
         endDirect(address, Sighting.Status.DEAD);
     }
 
@@ -212,17 +213,17 @@ public final class Clients implements AutoCloseable {
         var transport = protocols.transport(node);
         var isHttp = transport.equals(CallProtocols.HTTP);
         if (isHttp && CallProtocols.protocol(node).equals(CallProtocols.HTTP)) {
-            var address = led(service, NodeAddress.parse(node.address()));
+            var address = withProxy(service, NodeAddress.parse(node.address()));
             var connections = connections(service, address, limits);
             return Optional.of(peer(node, new HttpNodeClient(connections), connections));
         }
         var remote =
-                new Remote(service, node, isHttp, codec(node), codecs, limits.answerBytesMax());
+                new Remote(service, node, isHttp, codec(node), codecs, limits.responseBytesMax());
         return protocols
                 .client(remote)
                 .map(
                         protocol -> {
-                            var path =
+                            var nodeTransport =
                                     isHttp
                                             ? connections(service, node, protocol)
                                             : new MessageTransport(
@@ -230,7 +231,10 @@ public final class Clients implements AutoCloseable {
                                                     protocols.transport(transport),
                                                     node.address(),
                                                     ticker);
-                            return peer(node, new ProtocolClient(protocol, path, ticker), path);
+                            return peer(
+                                    node,
+                                    new ProtocolClient(protocol, nodeTransport, ticker),
+                                    nodeTransport);
                         });
     }
 
@@ -239,32 +243,33 @@ public final class Clients implements AutoCloseable {
     }
 
     private NodeConnections connections(String service, Node node, Protocol.Client protocol) {
-        var like = protocol.connections();
-        var led = led(service, NodeAddress.parse(node.address()));
-        var address = like.isHttp2() ? led.inHttp2() : led;
-        var lifetime = new Lifetime(limits.lifetime().ageMax(), like.callsMax());
+        var requirements = protocol.connections();
+        var proxied = withProxy(service, NodeAddress.parse(node.address()));
+        var address = requirements.isHttp2() ? proxied.inHttp2() : proxied;
+        var lifetime = new Lifetime(limits.lifetime().ageMax(), requirements.callsMax());
         var root = protocol.isForStreams() ? address : address.atRoot();
-        return connections(service, root, limits.within(lifetime));
+        return connections(service, root, limits.withLifetime(lifetime));
     }
 
-    private NodeConnections connections(String service, NodeAddress address, ClientLimits within) {
-        return new NodeConnections(dialer, service, address, within, ticker);
+    private NodeConnections connections(
+            String service, NodeAddress address, ClientLimits clientLimits) {
+        return new NodeConnections(dialer, service, address, clientLimits, ticker);
     }
 
     /** The codec of calls to a node: the one that it prefers, if this application has it. */
     private Optional<Codec> codec(Node node) {
-        var wanted = node.metadata().getOrDefault(CODEC, usualCodec);
+        var wanted = node.metadata().getOrDefault(CODEC, defaultCodec);
         return wanted.equals(Codecs.JSON)
                 ? Optional.empty()
-                : codecs.named(wanted).or(() -> codecs.named(usualCodec));
+                : codecs.named(wanted).or(() -> codecs.named(defaultCodec));
     }
 
     /**
      * Applies the forward proxy, but only to addresses from the settings: the nodes of a registry
      * are in the same network.
      */
-    private NodeAddress led(String service, NodeAddress address) {
-        return fixedAddresses(service, settings).isPresent() ? proxies.lead(address) : address;
+    private NodeAddress withProxy(String service, NodeAddress address) {
+        return fixedAddresses(service, settings).isPresent() ? proxies.withProxy(address) : address;
     }
 
     private Selector selector() {
@@ -287,16 +292,16 @@ public final class Clients implements AutoCloseable {
 
     private void closeIdle() {
         clients.values().forEach(BalancedClient::closeIdle);
-        chosen.forEach(BalancedClient::closeIdle);
+        selectionClients.forEach(BalancedClient::closeIdle);
         direct.values().forEach(NodeConnections::closeIdle);
     }
 
     /** Closes all connections. A second call does nothing. */
     @Override
     public void close() {
-        cleaning.cancel(false);
+        cleanupTask.cancel(false);
         clients.values().forEach(BalancedClient::close);
-        chosen.forEach(BalancedClient::close);
+        selectionClients.forEach(BalancedClient::close);
         direct.values().forEach(NodeConnections::close);
         workers.close();
         dialer.close();

@@ -21,12 +21,12 @@ import java.util.regex.Pattern;
  */
 final class ForwardProxies {
 
-    private final String chosen;
-    private final List<Pattern> direct;
+    private final String configured;
+    private final List<Pattern> noProxyHosts;
 
     ForwardProxies(Settings settings) {
-        this.chosen = settings.get(ClientOptions.PROXY);
-        this.direct =
+        this.configured = settings.get(ClientOptions.PROXY);
+        this.noProxyHosts =
                 Arrays.stream(settings.get(ClientOptions.PROXY_EXCEPT).split(","))
                         .map(String::strip)
                         .map(ForwardProxies::pattern)
@@ -40,19 +40,19 @@ final class ForwardProxies {
     }
 
     /** Returns the address with its forward proxy, if one applies. */
-    NodeAddress lead(NodeAddress node) {
+    NodeAddress withProxy(NodeAddress node) {
         return proxy(node).map(node::through).orElse(node);
     }
 
     private Optional<ForwardProxy> proxy(NodeAddress node) {
-        if (chosen.isEmpty()) {
+        if (configured.isEmpty()) {
             return ofSystemProperties(node);
         }
         var host = node.host().toLowerCase(Locale.ROOT);
-        return chosen.equals(ForwardProxy.NONE)
-                        || direct.stream().anyMatch(each -> each.matcher(host).matches())
+        return configured.equals(ForwardProxy.NONE)
+                        || noProxyHosts.stream().anyMatch(each -> each.matcher(host).matches())
                 ? Optional.empty()
-                : ForwardProxy.parse(chosen);
+                : ForwardProxy.parse(configured);
     }
 
     /** The proxy that {@code java.net.http.HttpClient} would use, too; SOCKS is not supported. */

@@ -12,7 +12,7 @@ import io.doudou.registry.Node;
 record Peer(Node node, Client client, NodeTransport transport, Breaker breaker) {
 
     /** Returns a copy with the node's changed metadata. */
-    Peer as(Node changed) {
+    Peer withNode(Node changed) {
         return new Peer(changed, client, transport, breaker);
     }
 

@@ -43,7 +43,7 @@ final class Peers implements AutoCloseable {
     private static final String SUSPECT = "suspect";
 
     /** How long nodes are kept after the registry has lost them. */
-    static final Duration LOST_MAX = Duration.ofSeconds(10);
+    static final Duration LOST_RETENTION = Duration.ofSeconds(10);
 
     private final String service;
     private final Registry registry;
@@ -56,8 +56,8 @@ final class Peers implements AutoCloseable {
 
     // Guarded by this.
     private @Nullable Watch watch;
-    private @Nullable Worker following;
-    private @Nullable Worker forgetting;
+    private @Nullable Worker watchWorker;
+    private @Nullable Worker expiryWorker;
     private volatile boolean closed;
 
     /**
@@ -99,14 +99,14 @@ final class Peers implements AutoCloseable {
         var all =
                 selection.equals(Selection.ANY)
                         ? null
-                        : registry.lookup(service, versions -> admitted(versions) > 0);
+                        : registry.lookup(service, versions -> countAdmitted(versions) > 0);
         // Opened before any nodes are kept, so that none are kept without a watch.
         var opened = registry.watch(service);
         try {
             var first = update(all != null ? all : registry.lookup(service));
             watch = opened;
-            following = workers.create("watch-" + service, () -> follow(opened));
-            following.atEnd(opened::close).start();
+            watchWorker = workers.create("watch-" + service, () -> follow(opened));
+            watchWorker.atEnd(opened::close).start();
             return first;
         } catch (RuntimeException unknown) {
             opened.close();
@@ -118,20 +118,20 @@ final class Peers implements AutoCloseable {
         for (var next = opened.next(); next.isPresent(); next = opened.next()) {
             follow(next.get());
         }
-        endFollowing();
+        stopWatching();
     }
 
     private synchronized void follow(List<Service> versions) {
         update(versions);
-        if (following != null) {
-            following.recovered();
+        if (watchWorker != null) {
+            watchWorker.recovered();
         }
     }
 
     /** The watch was closed, by this client or with its registry. */
-    private synchronized void endFollowing() {
-        if (following != null) {
-            following.close();
+    private synchronized void stopWatching() {
+        if (watchWorker != null) {
+            watchWorker.close();
         }
     }
 
@@ -146,7 +146,7 @@ final class Peers implements AutoCloseable {
         if (peers.isEmpty()) {
             keepLost(peers, before, versions);
         } else {
-            forgetting = ended(forgetting);
+            expiryWorker = closeWorker(expiryWorker);
         }
         return replace(before, peers, known(versions));
     }
@@ -174,12 +174,12 @@ final class Peers implements AutoCloseable {
             if (peer != null
                     && !listed.contains(node.id())
                     && !hasStatus(node, Sighting.Status.LEFT)) {
-                peers.put(node.id(), peer.as(suspect(node)));
+                peers.put(node.id(), peer.withNode(suspect(node)));
             }
         }
-        if (!peers.isEmpty() && forgetting == null) {
-            forgetting = workers.create("lost-" + service, this::forgetLost);
-            forgetting.start();
+        if (!peers.isEmpty() && expiryWorker == null) {
+            expiryWorker = workers.create("lost-" + service, this::forgetLost);
+            expiryWorker.start();
         }
     }
 
@@ -194,17 +194,17 @@ final class Peers implements AutoCloseable {
     }
 
     private void forgetLost() throws InterruptedException {
-        ticker.sleep(LOST_MAX);
+        ticker.sleep(LOST_RETENTION);
         synchronized (this) {
             var lost = view;
-            if (forgetting != null && forgetting.isCurrent() && lost != null) {
-                forgetting = ended(forgetting);
+            if (expiryWorker != null && expiryWorker.isCurrent() && lost != null) {
+                expiryWorker = closeWorker(expiryWorker);
                 replace(lost, Map.of(), lost.known());
             }
         }
     }
 
-    private static @Nullable Worker ended(@Nullable Worker worker) {
+    private static @Nullable Worker closeWorker(@Nullable Worker worker) {
         if (worker != null) {
             worker.close();
         }
@@ -215,7 +215,7 @@ final class Peers implements AutoCloseable {
         return versions.stream().mapToInt(version -> version.nodes().size()).sum();
     }
 
-    private long admitted(List<Service> versions) {
+    private long countAdmitted(List<Service> versions) {
         return versions.stream()
                 .flatMap(
                         version ->
@@ -224,8 +224,8 @@ final class Peers implements AutoCloseable {
                 .count();
     }
 
-    private static Sighting.Status status(Node offered) {
-        return SUSPECT.equals(offered.metadata().get(STATUS))
+    private static Sighting.Status status(Node node) {
+        return SUSPECT.equals(node.metadata().get(STATUS))
                 ? Sighting.Status.SUSPECT
                 : Sighting.Status.ALIVE;
     }
@@ -241,9 +241,9 @@ final class Peers implements AutoCloseable {
         var known = before.peers().get(node.id());
         if (known != null && known.node().equals(node)) {
             peers.put(node.id(), known);
-        } else if (known != null && isReachedAlike(known.node(), node)) {
+        } else if (known != null && hasSameEndpoint(known.node(), node)) {
             // Keeps its connections: a registry may change a node's status many times.
-            peers.put(node.id(), known.as(node));
+            peers.put(node.id(), known.withNode(node));
         } else {
             try {
                 connect.apply(node).ifPresent(peer -> peers.put(node.id(), peer));
@@ -258,7 +258,7 @@ final class Peers implements AutoCloseable {
         }
     }
 
-    private static boolean isReachedAlike(Node one, Node other) {
+    private static boolean hasSameEndpoint(Node one, Node other) {
         return one.address().equals(other.address())
                 && CallProtocols.protocol(one).equals(CallProtocols.protocol(other));
     }
@@ -295,7 +295,7 @@ final class Peers implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        forgetting = ended(forgetting);
+        expiryWorker = closeWorker(expiryWorker);
         if (watch != null) {
             watch.close();
         }

@@ -9,7 +9,7 @@ import io.doudou.http.socket.NodeConnections;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeTransport;
 import io.doudou.http.socket.TimeLimit;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Outcome;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Value;
@@ -41,7 +41,7 @@ record ProtocolClient(Protocol.Client protocol, NodeTransport transport, Ticker 
             case Outcome.Done done -> response(200, done.headers(), content(done.value()));
             case Outcome.Streaming streaming -> {
                 var headers = streaming.headers().copy();
-                headers.set(FieldNames.CONTENT_TYPE, ItemFormat.LINES_TYPE);
+                headers.set(HeaderNames.CONTENT_TYPE, ItemFormat.LINES_TYPE);
                 yield response(
                         200, headers, new NodeResponse.Flow(new ValueLines(streaming.values())));
             }

@@ -66,7 +66,7 @@ final class ResponseReader {
      * @throws Malformed when the status is not valid for a call, or the response is too large
      * @throws Unknown when the response broke off
      */
-    static NodeResponse good(NodeResponse response) {
+    static NodeResponse requireSuccess(NodeResponse response) {
         if (response.content() instanceof NodeResponse.Cut cut) {
             throw cut.failure();
         }
@@ -97,7 +97,7 @@ final class ResponseReader {
                         + " of "
                         + response.node()
                         + ": the response does not fit: "
-                        + texts(problems));
+                        + describe(problems));
     }
 
     /** A value with the status and the headers of its response. */
@@ -126,18 +126,18 @@ final class ResponseReader {
     /** The stream of values of a successful response. */
     static <T> Source<T> items(
             NodeResponse response, String name, JsonCodec<T> codec, int itemBytesMax) {
-        var what = name + " of " + response.node();
+        var label = name + " of " + response.node();
         var type = response.header("Content-Type").orElse("nothing");
         if (!LINES.matcher(type).lookingAt() && !type.startsWith(EVENTS_TYPE)) {
             close(response);
-            throw new Malformed(what + ": the response is not a stream of values but " + type);
+            throw new Malformed(label + ": the response is not a stream of values but " + type);
         }
         var stream = stream(response);
         var lines = type.startsWith(EVENTS_TYPE) ? new EventLines(stream, itemBytesMax) : stream;
         return new ItemSource<>(
-                what,
+                label,
                 new ItemLines(lines, itemBytesMax),
-                (json, index) -> item(json, what, index, codec),
+                (json, index) -> item(json, label, index, codec),
                 problem -> reported(ProblemReader.fault(problem), stream));
     }
 
@@ -157,16 +157,16 @@ final class ResponseReader {
         }
     }
 
-    private static <T> T item(byte[] json, String what, long index, JsonCodec<T> codec) {
+    private static <T> T item(byte[] json, String label, long index, JsonCodec<T> codec) {
         var problems = new Problems();
         var value = JsonReader.readAnswer(json, codec, problems);
         if (problems.count() > 0 || value == null) {
-            throw new Malformed(what + ": item " + index + " does not fit: " + texts(problems));
+            throw new Malformed(label + ": item " + index + " does not fit: " + describe(problems));
         }
         return value;
     }
 
-    private static String texts(Problems problems) {
+    private static String describe(Problems problems) {
         return problems.list().stream().map(Problem::sentence).collect(Collectors.joining("; "));
     }
 
@@ -223,11 +223,11 @@ final class ResponseReader {
     private static ServiceException failure(NodeResponse response) {
         var status = response.status();
         if (status < 400 || status > 599) {
-            var sentence = response.node() + " answered " + status + " instead of a value";
+            var message = response.node() + " answered " + status + " instead of a value";
             return new Malformed(
                     response.header("Location")
-                            .map(to -> sentence + redirected(to))
-                            .orElse(sentence));
+                            .map(to -> message + redirectHint(to))
+                            .orElse(message));
         }
         return fault(response, json(response)).withBody(text(response));
     }
@@ -243,7 +243,7 @@ final class ResponseReader {
                 : plainFault(response);
     }
 
-    private static String redirected(String to) {
+    private static String redirectHint(String to) {
         return ": it redirects to %s. Calls follow no redirects; set the address of the service to the"
                         .formatted(to)
                 + " one that this leads to";

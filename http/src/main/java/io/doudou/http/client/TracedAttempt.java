@@ -19,7 +19,7 @@ final class TracedAttempt {
     static NodeResponse run(Tracing tracing, Attempt attempt, Supplier<NodeResponse> next) {
         var span = tracing.begin(new Tracing.Asked(attempt));
         try {
-            return followed(span.call(() -> sent(attempt, next)), span);
+            return recordResponse(span.call(() -> sendWithTrace(attempt, next)), span);
         } catch (RuntimeException | Error failure) {
             try (span) {
                 span.failed(failure);
@@ -28,12 +28,12 @@ final class TracedAttempt {
         }
     }
 
-    private static NodeResponse sent(Attempt attempt, Supplier<NodeResponse> next) {
+    private static NodeResponse sendWithTrace(Attempt attempt, Supplier<NodeResponse> next) {
         ScopeHeaders.replaceTrace(CallScope.current(), attempt.request().headers());
         return next.get();
     }
 
-    private static NodeResponse followed(NodeResponse response, Tracing.Span span) {
+    private static NodeResponse recordResponse(NodeResponse response, Tracing.Span span) {
         span.answered(response.status());
         if (response.content() instanceof NodeResponse.Flow flow) {
             var body =
@@ -41,7 +41,7 @@ final class TracedAttempt {
             return response.with(new NodeResponse.Flow(body));
         }
         try {
-            ResponseReader.good(response);
+            ResponseReader.requireSuccess(response);
         } catch (ServiceException refusal) {
             span.failed(refusal);
         }

@@ -32,7 +32,7 @@ public final class TypedClient implements ServiceClient {
     private static final String JSON = "application/json, application/problem+json, */*;q=0.1";
 
     private static final String ITEMS =
-            ItemFormat.TELLING_TYPE
+            ItemFormat.FAULT_LINE_TYPE
                     + ", application/problem+json, text/event-stream;q=0.2, */*;q=0.1";
 
     private final Function<String, Client> servers;
@@ -143,7 +143,7 @@ public final class TypedClient implements ServiceClient {
     }
 
     private NodeResponse response(Outgoing request, NodeResponse.Shape shape) {
-        return ResponseReader.good(
+        return ResponseReader.requireSuccess(
                 servers.apply(server).send(request, limit(CallScope.current()), shape));
     }
 

@@ -46,7 +46,7 @@ public final class Admission {
     private final Set<String> credentials = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final RateLimits limits;
     private final String challenge;
-    private final LongAdder unknown = new LongAdder();
+    private final LongAdder unauthenticated = new LongAdder();
     private final LongAdder denied = new LongAdder();
     private final LongAdder tooMany = new LongAdder();
 
@@ -92,7 +92,7 @@ public final class Admission {
     }
 
     /** Whether callers are checked at all, because there are logins or rate limits. */
-    public boolean isAsked() {
+    public boolean isEnabled() {
         return !authenticators.isEmpty() || !limits.isNone();
     }
 
@@ -112,7 +112,7 @@ public final class Admission {
      */
     Filter of(Route route, BiFunction<Fault, Request, Response> refusals) {
         var access = route.access().orElse(Access.ANYONE);
-        if (route.access().isEmpty() || (access.equals(Access.ANYONE) && !isAsked())) {
+        if (route.access().isEmpty() || (access.equals(Access.ANYONE) && !isEnabled())) {
             return Surface.Mount.NO_FILTER;
         }
         return limits.isNone()
@@ -140,16 +140,18 @@ public final class Admission {
                         return tooMany(ofCaller, admitted, refusals);
                     }
                     var response = next.handle(admitted);
-                    var nearest = RateLimits.nearer(ofAddress, ofCaller);
-                    return nearest == null ? response : nearest.in(response);
+                    var tightest = RateLimits.tighter(ofAddress, ofCaller);
+                    return tightest == null ? response : tightest.addHeaders(response);
                 });
     }
 
     private Response tooMany(
-            RateLimit.Left left, Request request, BiFunction<Fault, Request, Response> refusals) {
+            RateLimit.RemainingQuota left,
+            Request request,
+            BiFunction<Fault, Request, Response> refusals) {
         tooMany.increment();
         var fault = new Fault(429, "rate.exceeded", "Too many requests; try again later.");
-        return left.in(refusals.apply(fault, request));
+        return left.addHeaders(refusals.apply(fault, request));
     }
 
     /** The value of {@code WWW-Authenticate} in a response with this fault. */
@@ -163,12 +165,12 @@ public final class Admission {
 
     /** The metrics of rejected requests. */
     public List<Figure> figures() {
-        if (!isAsked()) {
+        if (!isEnabled()) {
             return List.of();
         }
         var refused = Figure.counter(REFUSED, HELP, 0);
         return List.of(
-                refused.labelled("status", "401", (double) unknown.sum()),
+                refused.labelled("status", "401", (double) unauthenticated.sum()),
                 refused.labelled("status", "403", (double) denied.sum()),
                 refused.labelled("status", "429", (double) tooMany.sum()));
     }
@@ -182,18 +184,18 @@ public final class Admission {
                 throw refused(caller, access, request);
             }
         } catch (Fault refusal) {
-            return invited(refusal, request);
+            return redirectToLogin(refusal, request);
         }
         return withoutCredentials(scope).with(caller).call(() -> next.handle(request));
     }
 
     /** Redirects a browser to the login page, if an authenticator has one. */
-    private Response invited(Fault refusal, Request request) {
+    private Response redirectToLogin(Fault refusal, Request request) {
         if (refusal.status() == 401) {
             for (var authenticator : authenticators) {
-                var invitation = authenticator.invite(request);
-                if (invitation.isPresent()) {
-                    return invitation.get();
+                var redirect = authenticator.invite(request);
+                if (redirect.isPresent()) {
+                    return redirect.get();
                 }
             }
         }
@@ -238,7 +240,7 @@ public final class Admission {
                 return Optional.of(Caller.UNKNOWN);
             }
             if (refusal.status() < 500) {
-                (refusal.status() == 403 ? denied : unknown).increment();
+                (refusal.status() == 403 ? denied : unauthenticated).increment();
                 log(request, refusal, "its caller");
             }
             throw refusal;
@@ -252,7 +254,7 @@ public final class Admission {
             log(request, fault, caller + ", because it is for " + access);
             return fault;
         }
-        unknown.increment();
+        unauthenticated.increment();
         var fault = new Fault(401, "login.missing", "This operation requires authentication.");
         log(request, fault, "an unknown caller");
         return fault;

@@ -76,18 +76,18 @@ public final class Dispatcher {
     }
 
     /** For live reload: a dispatcher that makes each request wait for the next dispatcher. */
-    public Dispatcher holding(Future<Dispatcher> until) {
-        var holding = new Dispatcher(filters, threads, root, scheme, until);
+    public Dispatcher holding(Future<Dispatcher> nextDispatcher) {
+        var holding = new Dispatcher(filters, threads, root, scheme, nextDispatcher);
         holding.protocols = protocols;
         return holding;
     }
 
     private void add(Route route) {
-        var endpoint = beside(route);
+        var endpoint = endpointFor(route);
         if (!route.path().isEmpty()) {
             table.add(root + route.path(), endpoint);
         }
-        route.procedure().ifPresent(known -> add(known.name(), endpoint));
+        route.procedure().ifPresent(procedure -> add(procedure.name(), endpoint));
     }
 
     private void add(String procedure, Endpoint endpoint) {
@@ -97,7 +97,7 @@ public final class Dispatcher {
     }
 
     /** Creates an endpoint within the filters of all routes, without adding it to the table. */
-    public Endpoint beside(Route route) {
+    public Endpoint endpointFor(Route route) {
         return new Endpoint(
                 route, filters.around(route), threads.pace(route.name()), Endpoint.intake(route));
     }
@@ -108,7 +108,7 @@ public final class Dispatcher {
     }
 
     /** Whether a route handles {@code method} at this path. */
-    public boolean answers(String method, String path) {
+    public boolean hasRoute(String method, String path) {
         return table.find(method, path) != null;
     }
 
@@ -129,28 +129,29 @@ public final class Dispatcher {
     }
 
     /** Sets other protocols, checked before the path. Called before the first request. */
-    public void speak(RequestProtocols others) {
+    public void setProtocols(RequestProtocols others) {
         protocols = others;
     }
 
     /** The request in another protocol than HTTP with JSON; null when it belongs to none. */
-    public @Nullable ProtocolRequest spoken(Head head) {
+    public @Nullable ProtocolRequest protocolRequest(Head head) {
         var found = protocols.of(head);
         return found == null || next == null ? found : new Held(found, head, next);
     }
 
     /** A request that waits for a newer dispatcher, which then handles it. */
-    private record Held(ProtocolRequest before, Head head, Future<Dispatcher> until)
+    private record Held(ProtocolRequest original, Head head, Future<Dispatcher> nextDispatcher)
             implements ProtocolRequest {
 
         @Override
         public Endpoint endpoint() {
-            var known = before.endpoint();
-            return new Endpoint(known.route(), this::answer, known.pace(), known.intake());
+            var heldEndpoint = original.endpoint();
+            return new Endpoint(
+                    heldEndpoint.route(), this::handle, heldEndpoint.pace(), heldEndpoint.intake());
         }
 
-        private Response answer(Request request) throws Exception {
-            var now = await(until).spoken(head);
+        private Response handle(Request request) throws Exception {
+            var now = await(nextDispatcher).protocolRequest(head);
             if (now == null) {
                 throw new Fault(501, "protocol.unknown", "The protocol is no longer enabled.");
             }
@@ -158,18 +159,18 @@ public final class Dispatcher {
         }
 
         @Override
-        public OptionalLong leftNanos() {
-            return before.leftNanos();
+        public OptionalLong timeoutNanos() {
+            return original.timeoutNanos();
         }
 
         @Override
         public boolean isReconnecting() {
-            return before.isReconnecting();
+            return original.isReconnecting();
         }
 
         @Override
         public Response refused(Response problem) {
-            return before.refused(problem);
+            return original.refused(problem);
         }
     }
 
@@ -184,21 +185,21 @@ public final class Dispatcher {
         }
         var path = target.path();
         var found = table.find(method, path);
-        return found != null ? found : otherwise(method, target, table.place(path));
+        return found != null ? found : unmatched(method, target, table.endpointsAt(path));
     }
 
-    private RouteTable.Found held(String method, Target target, Future<Dispatcher> until) {
-        Handler handler = request -> await(until).taken(method, target, request);
-        var answer = Optional.of(MediaType.ANY);
-        var route = new Route("", method, "", Optional.empty(), answer, handler);
+    private RouteTable.Found held(String method, Target target, Future<Dispatcher> nextDispatcher) {
+        Handler handler = request -> await(nextDispatcher).handleHeld(method, target, request);
+        var produces = Optional.of(MediaType.ANY);
+        var route = new Route("", method, "", Optional.empty(), produces, handler);
         var pace = threads.pace("held");
         return new RouteTable.Found(
                 new Endpoint(route, handler, pace, Endpoint.Intake.STREAMED), Map.of());
     }
 
-    private static Dispatcher await(Future<Dispatcher> until) throws InterruptedException {
+    private static Dispatcher await(Future<Dispatcher> nextDispatcher) throws InterruptedException {
         try {
-            return until.get();
+            return nextDispatcher.get();
         } catch (ExecutionException refused) {
             throw refused.getCause() instanceof Fault fault
                     ? fault
@@ -207,14 +208,15 @@ public final class Dispatcher {
     }
 
     /** Handles a request that waited in another dispatcher. */
-    private Response taken(String method, Target target, Request held) throws Exception {
+    private Response handleHeld(String method, Target target, Request held) throws Exception {
         var found = find(method, target);
-        var body = found.endpoint().intake() == Endpoint.Intake.WHOLE ? whole(held) : held.body();
+        var body =
+                found.endpoint().intake() == Endpoint.Intake.WHOLE ? readFully(held) : held.body();
         var request = request(method, target, found, held.headers(), body, held.remoteAddress());
         return found.endpoint().chain().handle(request);
     }
 
-    private static Body whole(Request held) throws IOException {
+    private static Body readFully(Request held) throws IOException {
         if (!(held.body() instanceof Body.Stream stream)) {
             return held.body();
         }
@@ -229,28 +231,28 @@ public final class Dispatcher {
      * Handles requests without a route: {@code OPTIONS *}, a wrong method, a wrong slash at the
      * end, or an unknown path.
      */
-    private RouteTable.Found otherwise(
-            String method, Target target, RouteTable.@Nullable Place place) {
+    private RouteTable.Found unmatched(
+            String method, Target target, RouteTable.@Nullable PathEndpoints pathEndpoints) {
         if (target.path().equals("*")) {
             return method.equals("OPTIONS")
-                    ? answering(method, target, request -> Response.noContent())
-                    : answering(method, target, refusal(noPath()));
+                    ? endpointWith(method, target, request -> Response.noContent())
+                    : endpointWith(method, target, refusal(noPath()));
         }
-        if (place != null) {
+        if (pathEndpoints != null) {
             return method.equals("OPTIONS")
-                    ? answering(method, target, options(place.allow()))
-                    : answering(method, target, notAllowed(target, place.allow()));
+                    ? endpointWith(method, target, options(pathEndpoints.allow()))
+                    : endpointWith(method, target, notAllowed(target, pathEndpoints.allow()));
         }
         var other = withOtherSlash(target);
-        if (other.path().isEmpty() || table.place(other.path()) == null) {
-            return answering(
+        if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
+            return endpointWith(
                     method,
                     target,
                     refusal(new Fault(404, "route.unknown", "There is nothing at this path.")));
         }
         // Clients repeat a redirected POST as a GET without its body, if at all.
         return method.equals("GET") || method.equals("HEAD")
-                ? answering(method, target, redirect(other))
+                ? endpointWith(method, target, redirect(other))
                 : find(method, other);
     }
 
@@ -260,7 +262,7 @@ public final class Dispatcher {
 
     /** An endpoint that refuses the request, within the filters of all requests. */
     public RouteTable.Found refusing(String method, Target target, Fault fault) {
-        return answering(method, target, refusal(fault));
+        return endpointWith(method, target, refusal(fault));
     }
 
     private static Handler refusal(Fault fault) {
@@ -269,7 +271,7 @@ public final class Dispatcher {
         };
     }
 
-    private RouteTable.Found answering(String method, Target target, Handler handler) {
+    private RouteTable.Found endpointWith(String method, Target target, Handler handler) {
         var route = new Route("", method, "", Optional.empty(), Optional.empty(), handler);
         var endpoint =
                 new Endpoint(
@@ -310,12 +312,12 @@ public final class Dispatcher {
     public Response dispatch(String method, String target, Headers headers, Body body)
             throws Exception {
         var at = Target.of(target);
-        var found = found(method, at);
+        var found = findOrRefuse(method, at);
         var request = request(method, at, found, headers, body, "memory");
         return found.endpoint().chain().handle(request);
     }
 
-    private RouteTable.Found found(String method, Target target) {
+    private RouteTable.Found findOrRefuse(String method, Target target) {
         try {
             return find(method, target);
         } catch (Fault refusal) {
@@ -344,11 +346,11 @@ public final class Dispatcher {
             String remoteAddress,
             Request.Protocol protocol) {
         var path = target.path();
-        boolean isBelow = path.startsWith(root);
-        var below = isBelow ? path.substring(root.length()) : path;
+        boolean isUnderRoot = path.startsWith(root);
+        var relativePath = isUnderRoot ? path.substring(root.length()) : path;
         return new Request(
                 method,
-                decoded(below),
+                decoded(relativePath),
                 target.query(),
                 found.variables(),
                 headers,
@@ -359,7 +361,7 @@ public final class Dispatcher {
                 null,
                 null,
                 "",
-                isBelow ? root : "");
+                isUnderRoot ? root : "");
     }
 
     /** The decoded path; unchanged if that is impossible, because it is refused then. */

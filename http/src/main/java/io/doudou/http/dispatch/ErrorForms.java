@@ -14,30 +14,31 @@ import java.util.Optional;
 /**
  * The format of error responses for each route. Immutable.
  *
- * @param own the format of each route of a service; empty: problem documents
- * @param usual the format for all other requests: that of the first service that has one; null:
+ * @param byRoute the format of each route of a service; empty: problem documents
+ * @param fallback the format for all other requests: that of the first service that has one; null:
  *     problem documents
  */
-public record ErrorForms(Map<Route, Optional<ErrorForm<?>>> own, @Nullable ErrorForm<?> usual) {
+public record ErrorForms(
+        Map<Route, Optional<ErrorForm<?>>> byRoute, @Nullable ErrorForm<?> fallback) {
 
     /** Problem documents everywhere. */
     public static final ErrorForms NONE = new ErrorForms(Map.of(), null);
 
     /** The forms that services have chosen. */
     public static ErrorForms of(List<Routes> services) {
-        var usual = services.stream().flatMap(service -> service.errors().stream()).findFirst();
-        if (usual.isEmpty()) {
+        var fallback = services.stream().flatMap(service -> service.errors().stream()).findFirst();
+        if (fallback.isEmpty()) {
             return NONE;
         }
-        var own = new IdentityHashMap<Route, Optional<ErrorForm<?>>>();
+        var byRoute = new IdentityHashMap<Route, Optional<ErrorForm<?>>>();
         for (var service : services) {
-            service.list().forEach(route -> own.put(route, service.errors()));
+            service.list().forEach(route -> byRoute.put(route, service.errors()));
         }
-        return new ErrorForms(own, usual.get());
+        return new ErrorForms(byRoute, fallback.get());
     }
 
     @Nullable ErrorForm<?> of(Route route) {
-        var known = own.get(route);
-        return known == null ? usual : known.orElse(null);
+        var known = byRoute.get(route);
+        return known == null ? fallback : known.orElse(null);
     }
 }

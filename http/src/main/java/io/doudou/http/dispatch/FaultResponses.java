@@ -12,7 +12,7 @@ import io.doudou.http.ErrorForm;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.filter.Decompression;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.ProblemDocument;
 
 import org.jspecify.annotations.Nullable;
@@ -56,14 +56,14 @@ public record FaultResponses(
      *
      * @param other the format, or null for problem documents
      */
-    public FaultResponses in(@Nullable ErrorForm<?> other) {
+    public FaultResponses withErrorForm(@Nullable ErrorForm<?> other) {
         return other == form
                 ? this
                 : new FaultResponses(cancelledStatus, admission, other, invalidStatus);
     }
 
     /** Returns a copy with another status for invalid HTTP requests. */
-    FaultResponses refusing(int status) {
+    FaultResponses withInvalidStatus(int status) {
         return status == invalidStatus
                 ? this
                 : new FaultResponses(cancelledStatus, admission, form, status);
@@ -85,12 +85,14 @@ public record FaultResponses(
      * requests that its service has chosen.
      */
     public Response refusal(Throwable failure, String path, String requestId) {
-        var known =
+        var adjusted =
                 failure instanceof Fault fault && fault.status() == INVALID
                         ? fault.withStatus(invalidStatus)
                         : failure;
-        var problem = response(known, path, requestId);
-        return form == null ? problem : formed(form, problem, fault(known), path, requestId);
+        var problem = response(adjusted, path, requestId);
+        return form == null
+                ? problem
+                : withCustomBody(form, problem, fault(adjusted), path, requestId);
     }
 
     /**
@@ -122,14 +124,14 @@ public record FaultResponses(
     }
 
     /** Replaces the body by one in the format of the service; keeps the other headers. */
-    private static Response formed(
+    private static Response withCustomBody(
             ErrorForm<?> form, Response problem, Fault fault, String path, String requestId) {
         try {
-            var formed = CallScope.named(requestId).call(() -> form.response(fault, path));
-            return problem.with(formed.body())
+            var custom = CallScope.named(requestId).call(() -> form.response(fault, path));
+            return problem.with(custom.body())
                     .with(
-                            FieldNames.CONTENT_TYPE,
-                            formed.headers().first(FieldNames.CONTENT_TYPE).orElse(""));
+                            HeaderNames.CONTENT_TYPE,
+                            custom.headers().first(HeaderNames.CONTENT_TYPE).orElse(""));
         } catch (RuntimeException unwritable) {
             LOG.log(Level.ERROR, "the body of an error response cannot be made", unwritable);
             return problem;
@@ -143,12 +145,12 @@ public record FaultResponses(
     public Response response(Throwable failure, String path, String requestId) {
         var fault = fault(failure);
         if (fault.status() >= 500 && fault.status() != NOT_IMPLEMENTED) {
-            var what = "request " + requestId + " to " + path + " failed";
+            var message = "request " + requestId + " to " + path + " failed";
             if (CallScope.current().requestId().equals(requestId)) {
-                log(failure, fault, what);
+                log(failure, fault, message);
             } else {
                 // On an event loop; log lines take their request id from the call scope.
-                CallScope.named(requestId).call(() -> log(failure, fault, what));
+                CallScope.named(requestId).call(() -> log(failure, fault, message));
             }
         }
         var document = new ProblemDocument(fault, path, requestId).json();
@@ -191,17 +193,18 @@ public record FaultResponses(
                 "The request was not done before its deadline.");
     }
 
-    private static Fault log(Throwable failure, Fault fault, String what) {
+    private static Fault log(Throwable failure, Fault fault, String message) {
         switch (failure) {
-            case Fault own -> LOG.log(Level.WARNING, what + origin(own) + ": " + own.getMessage());
+            case Fault own ->
+                    LOG.log(Level.WARNING, message + origin(own) + ": " + own.getMessage());
             // Usually the caller has gone, or its deadline has passed.
             case Cancelled _, InterruptedException _ ->
-                    LOG.log(Level.INFO, what + with(fault) + ": " + reason(failure));
+                    LOG.log(Level.INFO, message + statusText(fault) + ": " + reason(failure));
             case ServiceException call ->
                     LOG.log(
                             Level.WARNING,
-                            what + with(fault) + origin(call) + ": " + call.getMessage());
-            default -> LOG.log(Level.ERROR, what, failure);
+                            message + statusText(fault) + origin(call) + ": " + call.getMessage());
+            default -> LOG.log(Level.ERROR, message, failure);
         }
         return fault;
     }
@@ -211,7 +214,7 @@ public record FaultResponses(
         return message == null ? "interrupted" : message;
     }
 
-    private static String with(Fault fault) {
+    private static String statusText(Fault fault) {
         return " with " + fault.status() + " " + fault.code();
     }
 

@@ -9,7 +9,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Surface;
 import io.doudou.http.filter.Decompression;
 import io.doudou.http.filter.UploadFilter;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.Percent;
 
 import java.util.ArrayList;
@@ -55,23 +55,27 @@ public final class Filters {
 
     /** The handler of a route, within all filters. */
     Handler around(Route route) {
-        var mine = new ArrayList<Filter>();
+        var outer = new ArrayList<Filter>();
         for (var filter : around.outer()) {
-            mine.add(filter.apply(route));
+            outer.add(filter.apply(route));
         }
         var inside = decompressed(route, around(around.inner(), innermost(route)));
         var handler = around(List.of(admission(route)), inside);
-        return around(mine, around(builtIn, recovered(route, handler, this::instance)));
+        return around(outer, around(builtIn, catchingFailures(route, handler, this::instance)));
     }
 
     private FaultResponses faults(Route route) {
-        return faults.in(around.errors().of(route)).refusing(route.invalidStatus());
+        return faults.withErrorForm(around.errors().of(route))
+                .withInvalidStatus(route.invalidStatus());
     }
 
     private Filter admission(Route route) {
-        var formed = faults(route);
+        var routeFaults = faults(route);
         return around.admission()
-                .of(route, (fault, request) -> formed.response(fault, instance(request), request));
+                .of(
+                        route,
+                        (fault, request) ->
+                                routeFaults.response(fault, instance(request), request));
     }
 
     /** Decompresses the body of a request, unless its route takes a raw stream or one of values. */
@@ -87,16 +91,17 @@ public final class Filters {
             return uploads.around(route.handler());
         }
         if (route.consumes().filter(MediaType.FORM::equals).isPresent()) {
-            return eitherForm(route.handler());
+            return acceptingMultipart(route.handler());
         }
         return route.isStreaming() ? items.around(route.handler()) : route.handler();
     }
 
     /** Accepts multipart for a form, which browser scripts send even without files. */
-    private Handler eitherForm(Handler handler) {
+    private Handler acceptingMultipart(Handler handler) {
         var multipart = uploads.around(handler);
         return request ->
-                Negotiation.isMultipart(request.headers().first(FieldNames.CONTENT_TYPE).orElse(""))
+                Negotiation.isMultipart(
+                                request.headers().first(HeaderNames.CONTENT_TYPE).orElse(""))
                         ? multipart.handle(request)
                         : handler.handle(request);
     }
@@ -107,7 +112,7 @@ public final class Filters {
      * @param path as the client sent it
      */
     Handler aroundRefusal(Route route, Handler handler, String path) {
-        return around(builtIn, recovered(route, handler, request -> path));
+        return around(builtIn, catchingFailures(route, handler, request -> path));
     }
 
     /**
@@ -116,7 +121,7 @@ public final class Filters {
      * @param path as the client sent it
      */
     Response response(Throwable failure, String path, Request request) {
-        return faults.in(around.errors().usual()).response(failure, path, request);
+        return faults.withErrorForm(around.errors().fallback()).response(failure, path, request);
     }
 
     /** The path that the client requested, as problem documents show it. */
@@ -124,15 +129,19 @@ public final class Filters {
         return root + Percent.encode(request.path()).replace("%2F", "/");
     }
 
-    private Handler recovered(Route route, Handler handler, Function<Request, String> instance) {
-        var formed = faults(route);
+    private Handler catchingFailures(
+            Route route, Handler handler, Function<Request, String> instance) {
+        var routeFaults = faults(route);
         return around.tracing()
                 .apply(route)
-                .<Handler>map(by -> new TracedHandler(by, root, route, handler, formed, instance))
-                .orElseGet(() -> recovered(handler, formed, instance));
+                .<Handler>map(
+                        recorder ->
+                                new TracedHandler(
+                                        recorder, root, route, handler, routeFaults, instance))
+                .orElseGet(() -> catchingFailures(handler, routeFaults, instance));
     }
 
-    private static Handler recovered(
+    private static Handler catchingFailures(
             Handler handler, FaultResponses faults, Function<Request, String> instance) {
         return request -> {
             try {

@@ -24,7 +24,7 @@ record ItemRoute(FaultResponses faults, Function<Request, String> instance, int 
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
-        return explained(next.handle(lines(request)), instance.apply(request));
+        return withFailureReport(next.handle(lines(request)), instance.apply(request));
     }
 
     private Request lines(Request request) {
@@ -36,14 +36,14 @@ record ItemRoute(FaultResponses faults, Function<Request, String> instance, int 
                 : request;
     }
 
-    private Response explained(Response response, String path) {
+    private Response withFailureReport(Response response, String path) {
         if (!(response.body() instanceof Body.Stream stream)
                 || !(stream.content() instanceof ItemStream items)) {
             return response;
         }
         var id = CallScope.current().requestId();
-        var explained = items.explained(failure -> content(faults.response(failure, path, id)));
-        return response.with(new Body.Stream(OptionalLong.empty(), explained));
+        var reporting = items.withProblems(failure -> content(faults.response(failure, path, id)));
+        return response.with(new Body.Stream(OptionalLong.empty(), reporting));
     }
 
     private static byte[] content(Response problem) {

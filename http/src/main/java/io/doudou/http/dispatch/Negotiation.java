@@ -7,7 +7,7 @@ import io.doudou.http.MediaType;
 import io.doudou.http.Route;
 import io.doudou.http.items.ItemFormat;
 import io.doudou.http.text.AcceptHeader;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.MediaParameters;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Negotiation {
 
     /** The binary media type that methods with message descriptors also produce. */
-    private static final String CHOSEN = Encodings.ofRoutes().contentType();
+    private static final String BINARY_TYPE = Encodings.ofRoutes().contentType();
 
     private Negotiation() {}
 
@@ -28,16 +28,16 @@ public final class Negotiation {
      */
     public static void check(Route route, FieldList headers, boolean hasBody) {
         if (hasBody && route.consumes().isPresent()) {
-            checkContentType(route.consumes().get(), headers.get(FieldNames.CONTENT_TYPE));
+            checkContentType(route.consumes().get(), headers.get(HeaderNames.CONTENT_TYPE));
         }
-        var accept = headers.get(FieldNames.ACCEPT);
+        var accept = headers.get(HeaderNames.ACCEPT);
         if (accept != null && route.produces().isPresent()) {
             checkAccept(route, route.produces().get(), accept);
         }
     }
 
     private static void checkContentType(MediaType wanted, @Nullable String sent) {
-        if (sent == null ? !isAny(wanted) : !speaks(wanted, sent)) {
+        if (sent == null ? !isAny(wanted) : !matches(wanted, sent)) {
             throw new Fault(
                     415,
                     "content-type.unsupported",
@@ -49,7 +49,7 @@ public final class Negotiation {
         return type == MediaType.ANY || type == MediaType.WHOLE;
     }
 
-    private static boolean speaks(MediaType wanted, String sent) {
+    private static boolean matches(MediaType wanted, String sent) {
         if (sent.equals(wanted.text())) {
             return true;
         }
@@ -86,7 +86,7 @@ public final class Negotiation {
         }
         if (produced == MediaType.JSON
                 && route.procedure().isPresent()
-                && AcceptHeader.isAccepted(accept, CHOSEN)) {
+                && AcceptHeader.isAccepted(accept, BINARY_TYPE)) {
             return;
         }
         if (!isAny(produced) && !AcceptHeader.isAccepted(accept, produced.text())) {

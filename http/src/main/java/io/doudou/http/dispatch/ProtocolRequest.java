@@ -11,7 +11,7 @@ public interface ProtocolRequest {
     Endpoint endpoint();
 
     /** The caller's timeout, which covers streams, too; empty if it sends none. */
-    default OptionalLong leftNanos() {
+    default OptionalLong timeoutNanos() {
         return OptionalLong.empty();
     }
 
@@ -21,7 +21,7 @@ public interface ProtocolRequest {
     }
 
     /** Whether the protocol itself detects that the client is gone. */
-    default boolean isWatching() {
+    default boolean detectsDisconnect() {
         return false;
     }
 

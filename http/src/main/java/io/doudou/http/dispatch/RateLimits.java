@@ -96,31 +96,32 @@ record RateLimits(
     }
 
     /** Counts a request by its address, before the login; null without such a limit. */
-    RateLimit.@Nullable Left ofAddress(Request request) {
+    RateLimit.@Nullable RemainingQuota ofAddress(Request request) {
         return address.isEmpty() || !isAddress(request.remoteAddress())
                 ? null
-                : address.get().take(sender(request.remoteAddress()));
+                : address.get().take(clientKey(request.remoteAddress()));
     }
 
     /** Counts a request of a caller; returns the tighter limit, or null without any. */
-    RateLimit.@Nullable Left ofCaller(Caller who, Route route, Request request) {
-        var isWithin = request.remoteAddress().equals(MEMORY);
-        if (isWithin || !(who.isKnown() || isAddress(request.remoteAddress()))) {
+    RateLimit.@Nullable RemainingQuota ofCaller(Caller principal, Route route, Request request) {
+        var isInProcess = request.remoteAddress().equals(MEMORY);
+        if (isInProcess || !(principal.isKnown() || isAddress(request.remoteAddress()))) {
             return null;
         }
-        var sender = who.isKnown() ? "@" + who.name() : sender(request.remoteAddress());
-        var ofAll = caller.map(limit -> limit.take(sender)).orElse(null);
+        var clientKey =
+                principal.isKnown() ? "@" + principal.name() : clientKey(request.remoteAddress());
+        var ofAll = caller.map(limit -> limit.take(clientKey)).orElse(null);
         var ofRoute = routes.get(route.method() + " " + route.path());
-        return nearer(ofAll, ofRoute == null ? null : ofRoute.take(sender));
+        return tighter(ofAll, ofRoute == null ? null : ofRoute.take(clientKey));
     }
 
     /** The limit that allows fewer further requests. */
-    static RateLimit.@Nullable Left nearer(
-            RateLimit.@Nullable Left one, RateLimit.@Nullable Left other) {
+    static RateLimit.@Nullable RemainingQuota tighter(
+            RateLimit.@Nullable RemainingQuota one, RateLimit.@Nullable RemainingQuota other) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }
-        return one.left() <= other.left() ? one : other;
+        return one.remaining() <= other.remaining() ? one : other;
     }
 
     /** False for calls over a transport, which all have its name in place of an address. */
@@ -128,7 +129,7 @@ record RateLimits(
         return text.indexOf(':') >= 0 || (!text.isEmpty() && Character.isDigit(text.charAt(0)));
     }
 
-    private static String sender(String address) {
+    private static String clientKey(String address) {
         if (address.indexOf(':') < 0) {
             return address;
         }

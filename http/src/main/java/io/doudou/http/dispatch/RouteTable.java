@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 public final class RouteTable {
 
-    private final Map<String, Place> fixed = new HashMap<>();
+    private final Map<String, PathEndpoints> fixed = new HashMap<>();
     private final Segment root = new Segment();
 
     /** A matched endpoint with the values of its path variables. */
@@ -35,37 +35,37 @@ public final class RouteTable {
         for (var text : segments(path)) {
             segment = segment.child(text, names);
         }
-        segment.place.put(path, endpoint, names);
+        segment.endpoints.put(path, endpoint, names);
         if (names.isEmpty()) {
-            fixed.put(path, segment.place);
+            fixed.put(path, segment.endpoints);
         }
     }
 
     /** The endpoints at a path; null if there are none. */
-    @Nullable Place place(String path) {
-        var place = fixed.get(path);
-        return place != null ? place : walk(path, new ArrayList<>());
+    @Nullable PathEndpoints endpointsAt(String path) {
+        var endpoints = fixed.get(path);
+        return endpoints != null ? endpoints : walk(path, new ArrayList<>());
     }
 
     /** The endpoint for a verb at a path; null when there is none. Decodes the path. */
     @Nullable Found find(String method, String path) {
-        var place = fixed.get(path);
-        if (place != null) {
-            return place.plain(method);
+        var endpoints = fixed.get(path);
+        if (endpoints != null) {
+            return endpoints.forMethod(method);
         }
         var values = new ArrayList<String>();
-        place = walk(path, values);
-        return place == null ? null : place.filled(method, values);
+        endpoints = walk(path, values);
+        return endpoints == null ? null : endpoints.withVariables(method, values);
     }
 
-    private @Nullable Place walk(String path, List<String> values) {
+    private @Nullable PathEndpoints walk(String path, List<String> values) {
         if (!path.startsWith("/")) {
             return null;
         }
         var segments = segments(path);
         segments.replaceAll(Percent::decodePath);
         var end = root.find(segments, 0, values);
-        return end == null ? null : end.place;
+        return end == null ? null : end.endpoints;
     }
 
     private static List<String> segments(String path) {
@@ -76,7 +76,7 @@ public final class RouteTable {
     private static final class Segment {
 
         private final Map<String, Segment> named = new HashMap<>();
-        private final Place place = new Place();
+        private final PathEndpoints endpoints = new PathEndpoints();
         private @Nullable Segment variable;
 
         Segment child(String text, List<String> names) {
@@ -92,7 +92,7 @@ public final class RouteTable {
 
         @Nullable Segment find(List<String> segments, int at, List<String> values) {
             if (at == segments.size()) {
-                return place.isEmpty() ? null : this;
+                return endpoints.isEmpty() ? null : this;
             }
             var text = segments.get(at);
             var next = named.get(text);
@@ -115,19 +115,19 @@ public final class RouteTable {
     }
 
     /** The endpoints of one path, by verb. */
-    static final class Place {
+    static final class PathEndpoints {
 
-        private final Map<String, Found> plain = new HashMap<>();
+        private final Map<String, Found> byMethod = new HashMap<>();
         private final Map<String, List<String>> names = new HashMap<>();
 
         boolean isEmpty() {
-            return plain.isEmpty();
+            return byMethod.isEmpty();
         }
 
         /** For the {@code Allow} header. {@code HEAD} goes with {@code GET}. */
         String allow() {
-            var verbs = new TreeSet<>(plain.keySet());
-            if (plain.containsKey("GET")) {
+            var verbs = new TreeSet<>(byMethod.keySet());
+            if (byMethod.containsKey("GET")) {
                 verbs.add("HEAD");
             }
             verbs.add("OPTIONS");
@@ -136,19 +136,19 @@ public final class RouteTable {
 
         private void put(String path, Endpoint endpoint, List<String> variables) {
             var verb = endpoint.route().method();
-            if (plain.putIfAbsent(verb, new Found(endpoint, Map.of())) != null) {
+            if (byMethod.putIfAbsent(verb, new Found(endpoint, Map.of())) != null) {
                 throw new IllegalArgumentException("two routes handle " + verb + " " + path);
             }
             names.put(verb, variables);
         }
 
-        private @Nullable Found plain(String method) {
-            var found = plain.get(method);
-            return found == null && method.equals("HEAD") ? plain.get("GET") : found;
+        private @Nullable Found forMethod(String method) {
+            var found = byMethod.get(method);
+            return found == null && method.equals("HEAD") ? byMethod.get("GET") : found;
         }
 
-        private @Nullable Found filled(String method, List<String> values) {
-            var found = plain(method);
+        private @Nullable Found withVariables(String method, List<String> values) {
+            var found = forMethod(method);
             if (found == null) {
                 return null;
             }

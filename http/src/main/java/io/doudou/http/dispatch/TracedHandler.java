@@ -32,16 +32,16 @@ record TracedHandler(
     @Override
     public Response handle(Request request) {
         var span = tracing.begin(new Tracing.Served(root, route, request));
-        var response = span.call(() -> answer(span, request));
+        var response = span.call(() -> respond(span, request));
         span.answered(response.status());
         if (response.body() instanceof Body.Stream stream && !request.method().equals("HEAD")) {
-            return response.with(followed(stream, span));
+            return response.with(tracedBody(stream, span));
         }
         span.close();
         return response;
     }
 
-    private Response answer(Tracing.Span span, Request request) {
+    private Response respond(Tracing.Span span, Request request) {
         try {
             return handler.handle(request);
         } catch (Throwable failure) {
@@ -51,10 +51,10 @@ record TracedHandler(
         }
     }
 
-    private static Body followed(Body.Stream body, Tracing.Span span) {
+    private static Body tracedBody(Body.Stream body, Tracing.Span span) {
         InputStream content =
                 body.content() instanceof ItemStream items
-                        ? items.telling(span::failed)
+                        ? items.onFailure(span::failed)
                         : body.content();
         return new Body.Stream(
                 body.size(), new SpanStream(span::failed, span::close, content, body.size()));

@@ -3,7 +3,7 @@
  * responses.
  *
  * <p>Independent of connections: used by the server for each request, and by calls that stay within
- * the process. Sees {@code http}, {@code http.filter}, {@code http.items}, {@code http.loop},
+ * the process. Uses {@code http}, {@code http.filter}, {@code http.items}, {@code http.loop},
  * {@code http.text} and {@code http.wire}. Begin with {@link io.doudou.http.dispatch.Dispatcher}.
  */
 @NullMarked

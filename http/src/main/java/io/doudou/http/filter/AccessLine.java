@@ -37,13 +37,13 @@ public record AccessLine(
             }
         }
         if (!request.query().isEmpty()) {
-            url.append('?').append(shown(request.query(), secrets));
+            url.append('?').append(masked(request.query(), secrets));
         }
         return url.toString();
     }
 
     /** Masks the values of secret query parameters, whose names may be percent-encoded. */
-    private static String shown(String query, Set<String> secrets) {
+    private static String masked(String query, Set<String> secrets) {
         if (secrets.isEmpty()) {
             return query;
         }

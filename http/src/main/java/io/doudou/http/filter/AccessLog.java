@@ -6,7 +6,7 @@ import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.time.Ticker;
 
 import java.io.FilterInputStream;
@@ -74,9 +74,9 @@ public record AccessLog(Ticker ticker, Set<String> secrets) implements Filter {
 
     private static CallScope scope(Request request, Response response) {
         return new CallScope(
-                response.headers().first(FieldNames.REQUEST_ID).orElse(""),
+                response.headers().first(HeaderNames.REQUEST_ID).orElse(""),
                 OptionalLong.empty(),
-                request.headers().first(FieldNames.TRACE_PARENT),
+                request.headers().first(HeaderNames.TRACE_PARENT),
                 Optional.empty(),
                 Map.of());
     }

@@ -8,7 +8,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.text.AcceptHeader;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.GzipInput;
 
 import org.jspecify.annotations.Nullable;
@@ -39,20 +39,20 @@ public final class Compression implements Filter {
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         var response = next.handle(request);
-        if (!isWorthIt(response)) {
+        if (!isCompressible(response)) {
             return response;
         }
-        var accept = FieldList.of(request.headers()).get(FieldNames.ACCEPT_ENCODING);
+        var accept = FieldList.of(request.headers()).get(HeaderNames.ACCEPT_ENCODING);
         var vary = response.headers().first("Vary");
         var varied =
                 response.with(
                         "Vary",
-                        vary.map(names -> names + ", " + FieldNames.ACCEPT_ENCODING)
-                                .orElse(FieldNames.ACCEPT_ENCODING));
+                        vary.map(names -> names + ", " + HeaderNames.ACCEPT_ENCODING)
+                                .orElse(HeaderNames.ACCEPT_ENCODING));
         return accept == null ? varied : compress(varied, accept);
     }
 
-    private boolean isWorthIt(Response response) {
+    private boolean isCompressible(Response response) {
         var isLarge =
                 switch (response.body()) {
                     case Body.None none -> false;
@@ -62,8 +62,8 @@ public final class Compression implements Filter {
                     case Body.Stream stream -> stream.size().orElse(Long.MAX_VALUE) >= bytesMin;
                 };
         return isLarge
-                && !isEvents(FieldList.of(response.headers()).get(FieldNames.CONTENT_TYPE))
-                && isText(FieldList.of(response.headers()).get(FieldNames.CONTENT_TYPE))
+                && !isEvents(FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE))
+                && isText(FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE))
                 && FieldList.of(response.headers()).get("Content-Encoding") == null;
     }
 
@@ -87,11 +87,11 @@ public final class Compression implements Filter {
             case Body.None none -> response;
             case Body.Bytes bytes
                     when brotli && AcceptHeader.weightOf(accept, "br") >= Math.max(gzip, 0.001) ->
-                    coded(response, "br", new Body.Bytes(Brotli.compress(bytes.content())));
+                    encoded(response, "br", new Body.Bytes(Brotli.compress(bytes.content())));
             case Body.Bytes bytes when gzip > 0 ->
-                    coded(response, "gzip", new Body.Bytes(gzip(bytes.content())));
+                    encoded(response, "gzip", new Body.Bytes(gzip(bytes.content())));
             case Body.Stream stream when gzip > 0 && budget.tryTakeSpare(GzipInput.HELD_BYTES) ->
-                    coded(response, "gzip", compressed(stream));
+                    encoded(response, "gzip", compressed(stream));
             case Body.Bytes bytes -> response;
             case Body.Stream stream -> response;
         };
@@ -108,7 +108,7 @@ public final class Compression implements Filter {
         }
     }
 
-    private static Response coded(Response response, String coding, Body body) {
+    private static Response encoded(Response response, String coding, Body body) {
         return response.with("Content-Encoding", coding).with(body);
     }
 }

@@ -6,8 +6,8 @@ import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.PageOrigins;
+import io.doudou.http.text.CorsOrigins;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.option.Settings;
 
 /** The CORS filter (WHATWG Fetch, 3.2): lets pages of the configured origins call this server. */
@@ -15,7 +15,7 @@ public final class Cors implements Filter {
 
     private static final String ANY = "*";
 
-    private final PageOrigins origins;
+    private final CorsOrigins origins;
     private final String headers;
     private final String exposed;
     private final boolean credentials;
@@ -27,7 +27,7 @@ public final class Cors implements Filter {
      */
     public Cors(Settings settings) {
         credentials = settings.get(HttpOptions.CORS_CREDENTIALS);
-        origins = PageOrigins.of(settings.get(HttpOptions.CORS_ORIGINS), credentials);
+        origins = CorsOrigins.of(settings.get(HttpOptions.CORS_ORIGINS), credentials);
         headers = settings.get(HttpOptions.CORS_HEADERS);
         exposed = settings.get(HttpOptions.CORS_EXPOSED);
         maxAge = Long.toString(settings.get(HttpOptions.CORS_MAX_AGE).toSeconds());
@@ -47,7 +47,7 @@ public final class Cors implements Filter {
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         var response = next.handle(request);
-        var origin = FieldList.of(request.headers()).get(FieldNames.ORIGIN);
+        var origin = FieldList.of(request.headers()).get(HeaderNames.ORIGIN);
         if (origin == null || !origins.isAllowed(origin)) {
             return origins.isAll() ? response : response.with("Vary", vary(response));
         }
@@ -84,11 +84,13 @@ public final class Cors implements Filter {
         if (allow.isEmpty()) {
             return response;
         }
-        var asked = request.headers().first("Access-Control-Request-Headers");
-        var names = headers.equals(ANY) ? asked.orElse("") : headers;
-        var answer =
+        var requested = request.headers().first("Access-Control-Request-Headers");
+        var names = headers.equals(ANY) ? requested.orElse("") : headers;
+        var withMethods =
                 response.with("Access-Control-Allow-Methods", allow.get())
                         .with("Access-Control-Max-Age", maxAge);
-        return names.isEmpty() ? answer : answer.with("Access-Control-Allow-Headers", names);
+        return names.isEmpty()
+                ? withMethods
+                : withMethods.with("Access-Control-Allow-Headers", names);
     }
 }

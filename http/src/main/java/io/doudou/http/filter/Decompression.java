@@ -57,7 +57,7 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
             case Body.None _ -> next.handle(request);
             case Body.Bytes compressed -> whole(request, compressed, next);
             case Body.Stream compressed ->
-                    next.handle(plain(request, stream(compressed.content())));
+                    next.handle(withDecompressedBody(request, stream(compressed.content())));
         };
     }
 
@@ -65,9 +65,9 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
         var content = new Content();
         try (var in = new Decompressed(new ByteArrayInputStream(compressed.content()), bytesMax)) {
             content.readAll(in);
-            return next.handle(plain(request, new Body.Bytes(content.bytes())));
+            return next.handle(withDecompressedBody(request, new Body.Bytes(content.bytes())));
         } finally {
-            bodies.giveBack(content.taken);
+            bodies.giveBack(content.reservedBytes);
         }
     }
 
@@ -75,7 +75,7 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
         return new Body.Stream(OptionalLong.empty(), new Decompressed(compressed, streamBytesMax));
     }
 
-    private static Request plain(Request request, Body body) {
+    private static Request withDecompressedBody(Request request, Body body) {
         var headers = FieldList.of(request.headers()).copy();
         headers.remove(CONTENT_ENCODING);
         headers.remove("Content-Length");
@@ -100,14 +100,14 @@ public record Decompression(long bytesMax, long streamBytesMax, MemoryBudget bod
 
         private byte[] bytes = new byte[START_BYTES];
         private int length;
-        private long taken;
+        private long reservedBytes;
 
         void readAll(InputStream in) throws IOException {
             for (int count = 0; count >= 0; count = in.read(bytes, length, bytes.length - length)) {
                 length += count;
                 if (length == bytes.length) {
                     bodies.take(length);
-                    taken += length;
+                    reservedBytes += length;
                     bytes = Arrays.copyOf(bytes, 2 * length);
                 }
             }

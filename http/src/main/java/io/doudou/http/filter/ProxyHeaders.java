@@ -7,7 +7,7 @@ import io.doudou.http.Headers;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.text.AddressRanges;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +33,12 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         return trusted.contains(request.remoteAddress())
-                ? next.handle(asSent(request))
+                ? next.handle(originalRequest(request))
                 : next.handle(request);
     }
 
     /** The request as the client sent it to the first of our proxies. */
-    private Request asSent(Request request) {
+    private Request originalRequest(Request request) {
         var addresses =
                 list(request, "X-Forwarded-For").stream().map(ProxyHeaders::withoutPort).toList();
         int proxies = proxies(addresses);
@@ -87,8 +87,8 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
     }
 
     private static String scheme(Request request, int proxies) {
-        var said = list(request, "X-Forwarded-Proto");
-        var scheme = said.isEmpty() ? "" : nth(said, proxies).toLowerCase(Locale.ROOT);
+        var values = list(request, "X-Forwarded-Proto");
+        var scheme = values.isEmpty() ? "" : nth(values, proxies).toLowerCase(Locale.ROOT);
         return scheme.equals("http") || scheme.equals("https") ? scheme : request.scheme();
     }
 
@@ -102,14 +102,14 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
     }
 
     private static Headers headers(Request request, int proxies) {
-        var usual = list(request, "X-Forwarded-Host");
+        var forwarded = list(request, "X-Forwarded-Host");
         // Azure's name for it.
-        var said = usual.isEmpty() ? list(request, "X-Original-Host") : usual;
-        if (said.isEmpty() || !isHost(nth(said, proxies))) {
+        var values = forwarded.isEmpty() ? list(request, "X-Original-Host") : forwarded;
+        if (values.isEmpty() || !isHost(nth(values, proxies))) {
             return request.headers();
         }
         var headers = FieldList.of(request.headers()).copy();
-        headers.set(FieldNames.HOST, nth(said, proxies));
+        headers.set(HeaderNames.HOST, nth(values, proxies));
         return headers;
     }
 

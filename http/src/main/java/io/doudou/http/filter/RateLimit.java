@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RateLimit {
 
-    private static final int HALF = 50_000;
+    private static final int GENERATION_SIZE_MAX = 50_000;
     private static final int TOO_MANY = 429;
 
     private final String name;
     private final Rate rate;
-    private final long pauseNanos;
+    private final long intervalNanos;
     private final Ticker ticker;
     private volatile Map<String, AtomicLong> young = new ConcurrentHashMap<>();
     private volatile Map<String, AtomicLong> old = new ConcurrentHashMap<>();
@@ -34,35 +34,37 @@ public final class RateLimit {
     public RateLimit(String name, Rate rate, Ticker ticker) {
         this.name = name;
         this.rate = rate;
-        this.pauseNanos = Math.max(1, rate.time().toNanos() / rate.count());
+        this.intervalNanos = Math.max(1, rate.time().toNanos() / rate.count());
         this.ticker = ticker;
     }
 
     /**
      * The remaining allowance of one sender.
      *
-     * @param left how many requests may follow at once; negative when this one exceeded the limit
+     * @param remaining how many requests may follow at once; negative when this one exceeded the
+     *     limit
      * @param waitNanos until the next request is allowed, if exceeded; else until the allowance is
      *     full again
      */
-    public record Left(RateLimit limit, int left, long waitNanos) {
+    public record RemainingQuota(RateLimit limit, int remaining, long waitNanos) {
 
         public boolean isExceeded() {
-            return left < 0;
+            return remaining < 0;
         }
 
         /**
          * Adds the rate-limit headers (draft-ietf-httpapi-ratelimit-headers) to a response, and
          * {@code Retry-After} if its status is 429.
          */
-        public Response in(Response response) {
+        public Response addHeaders(Response response) {
             var seconds = Math.max(1, Math.ceilDiv(waitNanos, 1_000_000_000L));
             var limited =
                     response.with("RateLimit-Policy", limit.policy())
                             .with(
                                     "RateLimit",
                                     "\"%s\";r=%d;t=%d"
-                                            .formatted(limit.name, Math.max(0, left), seconds));
+                                            .formatted(
+                                                    limit.name, Math.max(0, remaining), seconds));
             return response.status() == TOO_MANY
                     ? limited.with("Retry-After", Long.toString(seconds))
                     : limited;
@@ -75,20 +77,20 @@ public final class RateLimit {
     }
 
     /** Counts a request. */
-    public Left take(String sender) {
-        var full = of(sender);
+    public RemainingQuota take(String sender) {
+        var fullAtNanos = of(sender);
         var now = ticker.nanos();
         while (true) {
-            var before = full.get();
+            var before = fullAtNanos.get();
             var owed = Math.max(0, before - now);
-            var after = owed + pauseNanos;
-            if (after > rate.count() * pauseNanos) {
-                return new Left(this, -1, after - rate.count() * pauseNanos);
+            var after = owed + intervalNanos;
+            if (after > rate.count() * intervalNanos) {
+                return new RemainingQuota(this, -1, after - rate.count() * intervalNanos);
             }
-            if (full.compareAndSet(before, now + after)) {
-                return new Left(
+            if (fullAtNanos.compareAndSet(before, now + after)) {
+                return new RemainingQuota(
                         this,
-                        Math.toIntExact(rate.count() - Math.ceilDiv(after, pauseNanos)),
+                        Math.toIntExact(rate.count() - Math.ceilDiv(after, intervalNanos)),
                         after);
             }
         }
@@ -99,16 +101,16 @@ public final class RateLimit {
         if (known != null) {
             return known;
         }
-        if (young.size() >= HALF) {
-            turn();
+        if (young.size() >= GENERATION_SIZE_MAX) {
+            rotate();
         }
         var moved = old.get(sender);
         return young.computeIfAbsent(
                 sender, first -> moved != null ? moved : new AtomicLong(ticker.nanos()));
     }
 
-    private synchronized void turn() {
-        if (young.size() >= HALF) {
+    private synchronized void rotate() {
+        if (young.size() >= GENERATION_SIZE_MAX) {
             old = young;
             young = new ConcurrentHashMap<>();
         }

@@ -31,8 +31,8 @@ public final class RequestIds {
     }
 
     /** The id that the caller chose, or a new one when there is none that can be logged. */
-    public String of(@Nullable String chosen) {
-        return chosen != null && isUsable(chosen) ? chosen : next();
+    public String of(@Nullable String received) {
+        return received != null && isUsable(received) ? received : next();
     }
 
     /** A new id: a UUID. */

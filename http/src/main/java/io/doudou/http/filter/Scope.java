@@ -7,7 +7,7 @@ import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.items.ItemFormat;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.time.Ticker;
 
@@ -25,29 +25,30 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids) implements
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
-        var fields = FieldList.of(request.headers());
+        var headers = FieldList.of(request.headers());
         // An in-process call keeps its caller.
-        var isWithin = request.remoteAddress().equals(MEMORY);
-        var scope = isWithin ? scope(fields).with(CallScope.current().caller()) : scope(fields);
+        var isInProcess = request.remoteAddress().equals(MEMORY);
+        var scope =
+                isInProcess ? scope(headers).with(CallScope.current().caller()) : scope(headers);
         var response = scope.call(() -> next.handle(request));
-        return response.with(FieldNames.REQUEST_ID, scope.requestId());
+        return response.with(HeaderNames.REQUEST_ID, scope.requestId());
     }
 
     /** Streaming requests have no deadline unless the client sends one. */
     private OptionalLong deadline(FieldList headers) {
-        var type = headers.get(FieldNames.CONTENT_TYPE);
-        var isLasting = type != null && type.startsWith(ItemFormat.LINES_TYPE);
-        return isLasting && ScopeHeaders.timeoutNanos(headers).isEmpty()
+        var type = headers.get(HeaderNames.CONTENT_TYPE);
+        var isStreaming = type != null && type.startsWith(ItemFormat.LINES_TYPE);
+        return isStreaming && ScopeHeaders.timeoutNanos(headers).isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(ticker.nanos() + deadline.nanos(headers));
     }
 
     private CallScope scope(FieldList headers) {
         return new CallScope(
-                ids.of(headers.get(FieldNames.REQUEST_ID)),
+                ids.of(headers.get(HeaderNames.REQUEST_ID)),
                 deadline(headers),
-                Optional.ofNullable(headers.get(FieldNames.TRACE_PARENT)),
-                Optional.ofNullable(headers.get(FieldNames.TRACE_STATE)),
+                Optional.ofNullable(headers.get(HeaderNames.TRACE_PARENT)),
+                Optional.ofNullable(headers.get(HeaderNames.TRACE_STATE)),
                 ScopeHeaders.metadata(headers));
     }
 }

@@ -10,7 +10,7 @@ import io.doudou.http.Response;
 import io.doudou.http.form.UploadForm;
 import io.doudou.http.form.UploadLimits;
 import io.doudou.http.memory.MemoryBudget;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.option.Settings;
 
 import java.io.ByteArrayInputStream;
@@ -56,7 +56,7 @@ public record UploadFilter(UploadLimits limits) implements Filter {
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
-        var type = FieldList.of(request.headers()).get(FieldNames.CONTENT_TYPE);
+        var type = FieldList.of(request.headers()).get(HeaderNames.CONTENT_TYPE);
         try (var form = new UploadForm(content(request.body()), type, limits)) {
             return next.handle(request.with(new Body.Stream(OptionalLong.empty(), form)));
         }

@@ -3,7 +3,7 @@
  * compression, CORS, uploads.
  *
  * <p>Each is a {@link io.doudou.http.Filter} like those of users, and knows neither the server nor
- * the others; {@code http.server} puts them in order. Sees {@code http}, {@code http.form}, {@code
+ * the others; {@code http.server} puts them in order. Uses {@code http}, {@code http.form}, {@code
  * http.items}, {@code http.memory}, {@code http.text} and {@code http.wire}. Begin with {@link
  * io.doudou.http.filter.Scope}.
  */

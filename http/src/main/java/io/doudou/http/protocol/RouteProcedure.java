@@ -22,7 +22,7 @@ import io.doudou.http.items.ItemLines;
 import io.doudou.http.items.ItemSource;
 import io.doudou.http.items.ValueLines;
 import io.doudou.http.loop.RoutePace;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.protocol.Call;
 import io.doudou.protocol.Outcome;
@@ -44,7 +44,7 @@ import java.util.function.Supplier;
  *
  * @param protocol that calls it
  * @param endpoint the route behind its filters
- * @param place null when it is called by its name
+ * @param match null when it is called by its name
  */
 record RouteProcedure(
         String name,
@@ -52,24 +52,24 @@ record RouteProcedure(
         Request.Protocol protocol,
         Endpoint endpoint,
         Supplier<ServiceShapes> descriptors,
-        @Nullable Place place)
+        @Nullable RouteMatch match)
         implements Procedure {
 
     private static final Body.Bytes NOTHING = new Body.Bytes(new byte[] {'{', '}'});
     private static final String ACCEPT_ENCODING = "Accept-Encoding";
 
     /** The route match for the path of a request. */
-    record Place(Dispatcher dispatcher, Target target, RouteTable.Found found) {}
+    record RouteMatch(Dispatcher dispatcher, Target target, RouteTable.Found found) {}
 
     /** A procedure that is called at the path of its route. */
-    RouteProcedure(Request.Protocol protocol, Place place) {
+    RouteProcedure(Request.Protocol protocol, RouteMatch match) {
         this(
-                place.found().endpoint().route().name(),
+                match.found().endpoint().route().name(),
                 "",
                 protocol,
-                place.found().endpoint(),
+                match.found().endpoint(),
                 ServiceShapes::none,
-                place);
+                match);
     }
 
     RoutePace pace() {
@@ -93,25 +93,26 @@ record RouteProcedure(
 
     @Override
     public boolean takesArgument() {
-        return !takesStream() && (place == null || endpoint.route().consumes().isPresent());
+        return !takesStream() && (match == null || endpoint.route().consumes().isPresent());
     }
 
     @Override
     public Outcome call(Call call) throws Exception {
-        var request = place == null ? request(call) : request(place, call);
+        var request = match == null ? request(call) : request(match, call);
         return outcome(endpoint.chain().handle(request));
     }
 
-    private Request request(Place at, Call call) {
+    private Request request(RouteMatch routeMatch, Call call) {
         var body =
                 takesStream()
                         ? streamed(call)
                         : takesArgument() ? argument(call.argument()) : Response.NO_BODY;
-        return at.dispatcher()
+        return routeMatch
+                .dispatcher()
                 .request(
                         endpoint.route().method(),
-                        at.target(),
-                        at.found(),
+                        routeMatch.target(),
+                        routeMatch.found(),
                         headers(call),
                         body,
                         call.remoteAddress(),
@@ -170,10 +171,10 @@ record RouteProcedure(
         // The handler's response becomes part of another one, so it must not be compressed itself.
         headers.remove(ACCEPT_ENCODING);
         if (takesStream()) {
-            headers.set(FieldNames.CONTENT_TYPE, MediaType.ITEMS.text());
+            headers.set(HeaderNames.CONTENT_TYPE, MediaType.ITEMS.text());
         }
         if (givesStream()) {
-            headers.set(FieldNames.ACCEPT, ItemFormat.TELLING_TYPE);
+            headers.set(HeaderNames.ACCEPT, ItemFormat.FAULT_LINE_TYPE);
         }
         call.leftNanos()
                 .ifPresent(left -> headers.set(ScopeHeaders.TIMEOUT, ScopeHeaders.timeout(left)));
@@ -191,8 +192,8 @@ record RouteProcedure(
         return switch (response.body()) {
             case Body.Stream stream -> new Outcome.Streaming(headers, values(stream));
             case Body.Bytes bytes when !bytes.isEmpty() ->
-                    new Outcome.Done(headers, new Written(bytes));
-            case Body.Bytes _, Body.None _ -> new Outcome.Done(headers, new Written(NOTHING));
+                    new Outcome.Done(headers, new HandlerResult(bytes));
+            case Body.Bytes _, Body.None _ -> new Outcome.Done(headers, new HandlerResult(NOTHING));
         };
     }
 
@@ -205,7 +206,7 @@ record RouteProcedure(
     }
 
     /** The JSON that a handler wrote, or its message in the caller's encoding. */
-    private record Written(Body.Bytes body) implements Value {
+    private record HandlerResult(Body.Bytes body) implements Value {
 
         @Override
         public byte[] json() {

@@ -18,7 +18,7 @@ import io.doudou.http.items.ItemFormat;
 import io.doudou.http.items.ItemLines;
 import io.doudou.http.items.ItemSource;
 import io.doudou.http.items.ItemStream;
-import io.doudou.http.text.PageOrigins;
+import io.doudou.http.text.CorsOrigins;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Procedure;
 import io.doudou.protocol.Served;
@@ -49,7 +49,7 @@ public final class ServedRoutes implements Served {
     private final int messageBytesMax;
     private final Ticker ticker;
     private final BooleanSupplier isReady;
-    private final PageOrigins origins;
+    private final CorsOrigins origins;
     private final Map<String, Procedure> procedures = new LinkedHashMap<>();
 
     /**
@@ -75,12 +75,12 @@ public final class ServedRoutes implements Served {
         this.ticker = ticker;
         this.isReady = isReady;
         this.origins =
-                PageOrigins.of(
+                CorsOrigins.of(
                         settings.get(HttpOptions.CORS_ORIGINS),
                         settings.get(HttpOptions.CORS_CREDENTIALS));
         for (var service : services) {
             for (var route : service.list()) {
-                route.procedure().ifPresent(known -> add(known.name(), service));
+                route.procedure().ifPresent(procedure -> add(procedure.name(), service));
             }
         }
     }
@@ -138,7 +138,8 @@ public final class ServedRoutes implements Served {
         var found = dispatcher.streaming(at.path());
         return found == null
                 ? null
-                : new RouteProcedure(protocol, new RouteProcedure.Place(dispatcher, at, found));
+                : new RouteProcedure(
+                        protocol, new RouteProcedure.RouteMatch(dispatcher, at, found));
     }
 
     @Override
@@ -148,7 +149,7 @@ public final class ServedRoutes implements Served {
 
     @Override
     public boolean hasRoute(String method, String path) {
-        return dispatcher.answers(method, path);
+        return dispatcher.hasRoute(method, path);
     }
 
     /** Runs the readiness check of the program, if it has one, without a line in the access log. */
@@ -168,18 +169,18 @@ public final class ServedRoutes implements Served {
     }
 
     @Override
-    public Procedure own(String name, ServiceShapes shapes, Own answers) {
+    public Procedure own(String name, ServiceShapes shapes, Own handler) {
         var service = shapes.packageName() + "." + name.substring(0, name.indexOf('.'));
         var path = "/" + service + "/" + name.substring(name.indexOf('.') + 1);
         var route =
-                Route.of(path.substring(1), "POST", path, request -> answer(answers, request))
+                Route.of(path.substring(1), "POST", path, request -> respond(handler, request))
                         .consuming(MediaType.ITEMS)
                         .producing(MediaType.ITEMS);
-        var endpoint = dispatcher.beside(route);
+        var endpoint = dispatcher.endpointFor(route);
         return new RouteProcedure(name, service, protocol, endpoint, () -> shapes, null);
     }
 
-    private static Response answer(Own answers, Request request) {
+    private static Response respond(Own handler, Request request) {
         var values =
                 request.body() instanceof Body.Stream stream
                                 && stream.content() instanceof ItemLines lines
@@ -190,6 +191,6 @@ public final class ServedRoutes implements Served {
                                 problem -> new Cancelled("the caller's messages broke off"))
                         : Source.of(List.<byte[]>of());
         var format = ItemFormat.TELLING_LINES;
-        return Response.stream(format.type(), new ItemStream(answers.answer(values), format));
+        return Response.stream(format.type(), new ItemStream(handler.answer(values), format));
     }
 }

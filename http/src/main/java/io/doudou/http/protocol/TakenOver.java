@@ -22,10 +22,10 @@ public final class TakenOver extends InputStream {
 
     private static final Optional<MediaType> ANY = Optional.of(MediaType.ANY);
 
-    private final Reply.Takeover by;
+    private final Reply.Takeover takeover;
 
-    TakenOver(Reply.Takeover by) {
-        this.by = by;
+    TakenOver(Reply.Takeover takeover) {
+        this.takeover = takeover;
     }
 
     /** The takeover in a response; null if it is an ordinary response. */
@@ -39,7 +39,7 @@ public final class TakenOver extends InputStream {
     /** Called when the response can no longer be sent. */
     @Override
     public void close() {
-        by.abandon();
+        takeover.abandon();
     }
 
     @Override
@@ -49,32 +49,32 @@ public final class TakenOver extends InputStream {
 
     /** The call that receives all further bytes of the connection. */
     public ProtocolRequest call(Head opening, RoutePace pace) {
-        return new Call(by, opening, pace);
+        return new Call(takeover, opening, pace);
     }
 
-    private record Call(Reply.Takeover by, Head opening, RoutePace pace)
+    private record Call(Reply.Takeover takeover, Head opening, RoutePace pace)
             implements ProtocolRequest {
 
         @Override
         public Endpoint endpoint() {
-            var route = new Route("", "POST", "", ANY, ANY, this::answer);
-            return new Endpoint(route, this::answer, pace, Endpoint.Intake.FRAMES);
+            var route = new Route("", "POST", "", ANY, ANY, this::respond);
+            return new Endpoint(route, this::respond, pace, Endpoint.Intake.FRAMES);
         }
 
-        private Response answer(Request request) throws Exception {
-            var pieces = by.begin(new Arrival(opening, request));
+        private Response respond(Request request) throws Exception {
+            var pieces = takeover.begin(new IncomingRequest(opening, request));
             return Replies.response(new Reply.Streaming(200, HeaderList.of(), pieces));
         }
 
         @Override
-        public boolean isWatching() {
-            return by.isWatching();
+        public boolean detectsDisconnect() {
+            return takeover.isWatching();
         }
 
         /** The response is sent without status line and headers. */
         @Override
         public Response refused(Response problem) {
-            var last = by.refused(Replies.failed(problem).fault());
+            var last = takeover.refused(Replies.failed(problem).fault());
             return Response.of(200).with(new Body.Bytes(last));
         }
     }

@@ -2,9 +2,9 @@
  * Connects the protocols of plugins with the routes: finds the protocol of a request, and passes
  * the calls in it through the filters to the handlers of the routes.
  *
- * <p>Sees {@code http}, {@code http.dispatch}, {@code http.items}, {@code http.loop}, {@code
+ * <p>Uses {@code http}, {@code http.dispatch}, {@code http.items}, {@code http.loop}, {@code
  * http.memory}, {@code http.text} and {@code http.wire}. Begin with {@link
- * io.doudou.http.protocol.SpokenProtocols}, then {@code RouteProcedure}.
+ * io.doudou.http.protocol.EnabledProtocols}, then {@code RouteProcedure}.
  */
 @NullMarked
 package io.doudou.http.protocol;

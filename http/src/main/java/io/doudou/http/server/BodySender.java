@@ -37,13 +37,13 @@ final class BodySender {
      */
 
     /** The allowance of slow clients, and of all clients while memory is short. */
-    static final int ROOM_MIN = 8 << 10;
+    static final int ALLOWANCE_MIN = 8 << 10;
 
     /** The bytes that the kernel accepts at once when the send buffer is empty. */
-    static final int ROOM_FIRST = 32 << 10;
+    static final int ALLOWANCE_INITIAL = 32 << 10;
 
     /** The allowance of fast clients. */
-    static final int ROOM_MAX = 128 << 10;
+    static final int ALLOWANCE_MAX = 128 << 10;
 
     /** A client that reads nothing for this long is slow, however busy the server is. */
     private static final long SLOW_NANOS = Duration.ofSeconds(1).toNanos();
@@ -60,30 +60,30 @@ final class BodySender {
     private final MemoryBudget budget;
     private final @Nullable ItemFormat format;
     private final @Nullable PieceStream pieces;
-    private final byte[] idleSign;
+    private final byte[] heartbeat;
     private final long size;
     private final SendBuffer buffer = new SendBuffer();
     private final Waiting writer = new Waiting();
 
     // The handler's thread hands over bytes up to a count, and the loop then grants the next
     // allowance.
-    private volatile long askBehind = NEVER;
+    private volatile long grantAfterBytes = NEVER;
     private volatile int granted;
-    private volatile boolean broken;
+    private volatile boolean isAborted;
     private volatile FieldList trailers = NONE;
 
     // Confined to the handler's thread.
-    private int room;
+    private int allowance;
     private int readBytes;
     private long handedBytes;
 
     // Confined to the event loop.
     private long arrivedBytes;
-    private long untakenBytes;
-    private long lastNanos;
-    private boolean isAsking;
-    private long askedNanos;
-    private int lastRoom;
+    private long unwrittenBytes;
+    private long lastWriteNanos;
+    private boolean isAwaitingGrant;
+    private long grantRequestedNanos;
+    private int lastAllowance;
     private int spareBytes;
     private boolean isLineOpen;
 
@@ -106,10 +106,10 @@ final class BodySender {
         this.budget = budget;
         this.format = format;
         this.pieces = pieces;
-        this.idleSign = format == null ? new byte[0] : format.idleSign();
+        this.heartbeat = format == null ? new byte[0] : format.keepAliveBytes();
         this.size = size;
         // A body of unknown length may be produced little by little for hours.
-        grantUpTo(size < 0 ? ROOM_MIN : connection.roomFirst());
+        grantUpTo(size < 0 ? ALLOWANCE_MIN : connection.initialAllowance());
         this.readBytes = granted;
     }
 
@@ -130,8 +130,8 @@ final class BodySender {
         var left = size;
         var count = 0;
         while (left != 0 && count >= 0) {
-            awaitRoom();
-            count = copyPiece(in, left);
+            awaitAllowance();
+            count = copyChunk(in, left);
             left -= left > 0 ? Math.max(0, count) : 0;
         }
         if (left > 0) {
@@ -143,20 +143,20 @@ final class BodySender {
     private void copy(PieceStream from) throws IOException {
         for (var piece = from.next(); piece != null; piece = from.next()) {
             if (piece.length > 0) {
-                awaitRoom();
+                awaitAllowance();
                 write(piece, piece.length);
             }
         }
         var end = from.end(null);
         if (end.content().length > 0) {
-            awaitRoom();
+            awaitAllowance();
             write(end.content(), end.content().length);
         }
         trailers = FieldList.from(end.trailers());
     }
 
     /** Sets the trailers. The frames of a protocol replace them with their own. */
-    void followWith(FieldList headers) {
+    void setTrailers(FieldList headers) {
         trailers = headers;
     }
 
@@ -166,16 +166,16 @@ final class BodySender {
     }
 
     /** A separate method, so that a thread that waits refers to no buffer. */
-    private int copyPiece(InputStream in, long left) throws IOException {
-        var most = Math.min(readBytes, Math.max(room, READ_MIN));
-        var piece = new byte[left > 0 ? (int) Math.min(most, left) : most];
-        var count = in.read(piece, 0, piece.length);
+    private int copyChunk(InputStream in, long left) throws IOException {
+        var maxBytes = Math.min(readBytes, Math.max(allowance, READ_MIN));
+        var chunk = new byte[left > 0 ? (int) Math.min(maxBytes, left) : maxBytes];
+        var count = in.read(chunk, 0, chunk.length);
         if (left > 0 && count == left) {
             requireEnd(in);
         }
         if (count > 0) { // An empty chunk would end the body.
-            write(piece, count);
-            readBytes = Math.clamp(2L * count, READ_MIN, ROOM_MAX);
+            write(chunk, count);
+            readBytes = Math.clamp(2L * count, READ_MIN, ALLOWANCE_MAX);
         }
         return count;
     }
@@ -188,15 +188,15 @@ final class BodySender {
     }
 
     /** The client is gone or the response was ended: the handler's thread gets an exception. */
-    void breakOff() {
-        broken = true;
-        giveBackSpare();
+    void abort() {
+        isAborted = true;
+        releaseSpare();
         writer.wake();
     }
 
     /** On the loop: nothing more is sent. */
     void end() {
-        giveBackSpare();
+        releaseSpare();
     }
 
     /**
@@ -206,43 +206,43 @@ final class BodySender {
     @SuppressWarnings("ThreadPriorityCheck") // The loop is the scheduler here: it sends meanwhile.
     private void write(byte[] bytes, int count) {
         handedBytes += count;
-        room -= count;
-        if (room <= 0) {
-            askBehind = handedBytes;
+        allowance -= count;
+        if (allowance <= 0) {
+            grantAfterBytes = handedBytes;
         }
         if (buffer.add(bytes, count)) {
-            onLoop.execute(this::sendGathered);
+            onLoop.execute(this::sendBuffered);
         } else if (buffer.isFull() && LoopThread.carrier() == connection.loop()) {
             Thread.yield();
         }
     }
 
-    private void awaitRoom() throws IOException {
+    private void awaitAllowance() throws IOException {
         try {
-            if (room <= 0) {
-                writer.until(() -> granted > 0 || broken);
-                room = granted;
+            if (allowance <= 0) {
+                writer.until(() -> granted > 0 || isAborted);
+                allowance = granted;
                 granted = 0;
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a response is sent");
         }
-        if (broken) {
+        if (isAborted) {
             throw new IOException("the client is gone");
         }
     }
 
     /** On the loop. */
-    void sendGathered() {
+    void sendBuffered() {
         for (var piece : buffer.take()) {
             arrivedBytes += piece.count();
             send(piece.bytes(), piece.count());
         }
-        if (arrivedBytes >= askBehind && !broken) {
-            askBehind = NEVER;
-            isAsking = true;
-            askedNanos = connection.clock().nanos();
+        if (arrivedBytes >= grantAfterBytes && !isAborted) {
+            grantAfterBytes = NEVER;
+            isAwaitingGrant = true;
+            grantRequestedNanos = connection.clock().nanos();
             connection.whenWritable(this::grant);
         }
         connection.flush();
@@ -250,24 +250,27 @@ final class BodySender {
 
     /** On the loop: grants the next allowance. */
     private void grant(int bytes) {
-        isAsking = false;
-        if (broken) {
+        isAwaitingGrant = false;
+        if (isAborted) {
             return;
         }
-        var isSlow = connection.clock().nanos() - askedNanos > SLOW_NANOS;
-        grantUpTo(Math.min(bytes, isSlow ? ROOM_MIN : Math.min(4 * lastRoom, ROOM_MAX)));
+        var isSlow = connection.clock().nanos() - grantRequestedNanos > SLOW_NANOS;
+        grantUpTo(
+                Math.min(
+                        bytes,
+                        isSlow ? ALLOWANCE_MIN : Math.min(4 * lastAllowance, ALLOWANCE_MAX)));
         writer.wake();
     }
 
     private void grantUpTo(int bytes) {
-        giveBackSpare();
-        var hasSpare = bytes > ROOM_MIN && budget.tryTakeSpare(bytes);
+        releaseSpare();
+        var hasSpare = bytes > ALLOWANCE_MIN && budget.tryTakeSpare(bytes);
         spareBytes = hasSpare ? bytes : 0;
-        lastRoom = hasSpare ? bytes : Math.min(bytes, ROOM_MIN);
-        granted = lastRoom;
+        lastAllowance = hasSpare ? bytes : Math.min(bytes, ALLOWANCE_MIN);
+        granted = lastAllowance;
     }
 
-    private void giveBackSpare() {
+    private void releaseSpare() {
         if (spareBytes > 0) {
             budget.giveBack(spareBytes);
             spareBytes = 0;
@@ -279,43 +282,43 @@ final class BodySender {
      * on a connection that stays open, they would precede the next response.
      */
     private void send(byte[] bytes, int count) {
-        if (!broken) {
-            untakenBytes += count;
-            lastNanos = connection.clock().nanos();
+        if (!isAborted) {
+            unwrittenBytes += count;
+            lastWriteNanos = connection.clock().nanos();
             isLineOpen = bytes[count - 1] != '\n';
-            connection.sendContent(bytes, count, this::taken);
+            connection.sendContent(bytes, count, this::onWritten);
         }
     }
 
-    private void taken(int count) {
-        untakenBytes -= count;
-        if (untakenBytes == 0 && isAsking) {
-            giveBackSpare();
+    private void onWritten(int count) {
+        unwrittenBytes -= count;
+        if (unwrittenBytes == 0 && isAwaitingGrant) {
+            releaseSpare();
         }
     }
 
     /** On the loop: the response headers are being sent. */
     void begin() {
-        lastNanos = connection.clock().nanos();
+        lastWriteNanos = connection.clock().nanos();
     }
 
     /** On the loop: the time of the last write. */
-    long lastNanos() {
-        return lastNanos;
+    long lastWriteNanos() {
+        return lastWriteNanos;
     }
 
     /**
      * On the loop: sends a heartbeat if nothing was sent since {@code nanos}. A client with unread
      * bytes gets none, because it would hide that the client has stalled.
      */
-    void keepAwake(long nanos) {
-        var isAllTaken = untakenBytes == 0;
-        if (pieces != null && lastNanos - nanos < 0 && isAllTaken) {
-            lastNanos = connection.clock().nanos();
+    void sendHeartbeat(long nanos) {
+        var isAllWritten = unwrittenBytes == 0;
+        if (pieces != null && lastWriteNanos - nanos < 0 && isAllWritten) {
+            lastWriteNanos = connection.clock().nanos();
             connection.ping();
         }
-        if (idleSign.length > 0 && !isLineOpen && lastNanos - nanos < 0 && isAllTaken) {
-            send(idleSign, idleSign.length);
+        if (heartbeat.length > 0 && !isLineOpen && lastWriteNanos - nanos < 0 && isAllWritten) {
+            send(heartbeat, heartbeat.length);
             connection.flush();
         }
     }
@@ -324,7 +327,7 @@ final class BodySender {
      * On the loop: the final bytes that tell the client why a stream ends early; null if the stream
      * can only be aborted.
      */
-    Reply.@Nullable End lastWord(Fault reason, byte[] problem) {
+    Reply.@Nullable End errorEnding(Fault reason, byte[] problem) {
         if (pieces != null) {
             return pieces.end(reason);
         }

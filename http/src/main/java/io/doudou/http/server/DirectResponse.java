@@ -48,9 +48,9 @@ final class DirectResponse {
     private static final Logger LOG = System.getLogger(DirectResponse.class.getName());
 
     private final SocketChannel socket;
-    private final ServerLoop home;
+    private final ServerLoop serverLoop;
     private final boolean isHeadOnly;
-    private final AtomicBoolean isDecided = new AtomicBoolean();
+    private final AtomicBoolean isClaimed = new AtomicBoolean();
     private volatile boolean isLoopWaiting;
 
     // Written before {@code isSent}.
@@ -60,30 +60,30 @@ final class DirectResponse {
     /**
      * @param isHeadOnly whether the request was a {@code HEAD}
      */
-    DirectResponse(SocketChannel socket, ServerLoop home, boolean isHeadOnly) {
+    DirectResponse(SocketChannel socket, ServerLoop serverLoop, boolean isHeadOnly) {
         this.socket = socket;
-        this.home = home;
+        this.serverLoop = serverLoop;
         this.isHeadOnly = isHeadOnly;
     }
 
     /** On the loop: claims the response, to send it itself; false when it is too late for that. */
-    boolean takeBack() {
-        return isDecided.compareAndSet(false, true);
+    boolean claim() {
+        return isClaimed.compareAndSet(false, true);
     }
 
     /** On the loop, when it needs this exchange to end: whether the response was sent. */
-    boolean await() {
+    boolean markLoopWaiting() {
         isLoopWaiting = true;
         return isSent;
     }
 
     /** On the handler's thread: sends the response; false when the loop has to do it. */
     boolean send(Response response) {
-        if (home.isStopping() || !isSmall(response)) {
+        if (serverLoop.isStopping() || !isSmall(response)) {
             return false;
         }
-        var bytes = Http1Encoder.whole(response, isHeadOnly, home.clock());
-        if (!isDecided.compareAndSet(false, true)) {
+        var bytes = Http1Encoder.whole(response, isHeadOnly, serverLoop.clock());
+        if (!isClaimed.compareAndSet(false, true)) {
             return false;
         }
         try {

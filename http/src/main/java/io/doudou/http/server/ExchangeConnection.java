@@ -13,8 +13,8 @@ import java.util.function.IntConsumer;
 
 /**
  * The connection of one exchange: an HTTP/1 connection, which serves one request after another, or
- * a single stream of an HTTP/2 connection. All methods but {@link #loop} and {@link #roomFirst} are
- * called on its event loop.
+ * a single stream of an HTTP/2 connection. All methods but {@link #loop} and {@link
+ * #initialAllowance} are called on its event loop.
  */
 interface ExchangeConnection {
 
@@ -30,8 +30,8 @@ interface ExchangeConnection {
     }
 
     /** How many bytes of a body may be sent before the client has shown how fast it reads. */
-    default int roomFirst() {
-        return BodySender.ROOM_FIRST;
+    default int initialAllowance() {
+        return BodySender.ALLOWANCE_INITIAL;
     }
 
     /** Sends 100 Continue to a client that waits for it before it sends the body. */
@@ -41,7 +41,7 @@ interface ExchangeConnection {
      * Reserves memory to buffer a response of this size until the client has read it; false if too
      * little is left. Called before {@link #sendWhole}.
      */
-    default boolean takeMemory(long bytes) {
+    default boolean reserveMemory(long bytes) {
         return true;
     }
 
@@ -70,7 +70,7 @@ interface ExchangeConnection {
      *
      * @param bytes length of the body, or {@code RequestHead.UNKNOWN}
      */
-    void sendHead(Response response, long bytes);
+    void sendHeaders(Response response, long bytes);
 
     /**
      * Sends a chunk of the body, with the next {@link #flush}.

@@ -12,7 +12,7 @@ import io.doudou.http.inbound.RequestHead;
 import io.doudou.http.inbound.WriteWatch;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.protocol.TakenOver;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.HeadWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -69,16 +69,16 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
 
     private static final long LINGER_NANOS = 2_000_000_000L;
 
-    private static final Response UNUSED = Response.of(408);
+    private static final Response IDLE_TIMEOUT_RESPONSE = Response.of(408);
 
     /** How long a stopping server waits for a first request, or for the client to close. */
-    private static final long AWAITED_NANOS = 500_000_000L;
+    private static final long DRAIN_WAIT_NANOS = 500_000_000L;
 
     private static final Logger LOG = System.getLogger(Http1Connection.class.getName());
 
     private final Supplier<ServerParts> source;
     private final ServerParts parts;
-    private final ServerLoop home;
+    private final ServerLoop serverLoop;
     private final EventLoop loop;
     private final String remoteAddress;
     private final @Nullable X509Certificate clientCertificate;
@@ -86,7 +86,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     private final Http1Output output;
     private final WriteWatch writes;
     private final long openedNanos;
-    private final long ageNanos;
+    private final long maxAgeNanos;
     private final ArrayDeque<ByteBuf> pending = new ArrayDeque<>(2);
     private int pendingBytes;
     private State state = State.NEW;
@@ -94,40 +94,40 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     private @Nullable ServerExchange exchange;
 
     // One call has exclusive use of the connection, so input is no longer decoded.
-    private boolean isTaken;
+    private boolean isTakenOver;
     private boolean isAwaited;
     private boolean http10;
     private boolean closing;
     private boolean decoding;
-    private boolean garbled;
+    private boolean isMalformed;
 
     /**
      * @param source the parts of the server, fetched for each request; the first ones set the
      *     connection's limits
      */
-    Http1Connection(Supplier<ServerParts> source, ServerLoop home, Channel channel) {
+    Http1Connection(Supplier<ServerParts> source, ServerLoop serverLoop, Channel channel) {
         this.source = source;
         this.parts = source.get();
-        this.home = home;
+        this.serverLoop = serverLoop;
         this.loop = channel.eventLoop();
         this.remoteAddress = RemoteAddress.text(channel);
         this.clientCertificate = ClientCertificate.of(channel);
         this.decoder = new Http1Decoder(parts.limits(), FieldList::new);
-        this.output = new Http1Output(channel, home, new HeldBytes(parts.budget()));
+        this.output = new Http1Output(channel, serverLoop, new HeldBytes(parts.budget()));
         this.writes = new WriteWatch(output::waitingBytes, parts.limits().writeNanos());
-        this.sinceNanos = home.clock().nanos();
+        this.sinceNanos = serverLoop.clock().nanos();
         this.openedNanos = sinceNanos;
-        this.ageNanos = home.ageNanos(parts.limits().ageNanos());
+        this.maxAgeNanos = serverLoop.nextMaxAgeNanos(parts.limits().ageNanos());
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        output.limitWaiting(true);
+        output.limitUnsent(true);
         if (context.pipeline().get(SslHandler.class) == null) {
             output.allowDirect();
         }
-        home.add(this);
-        if (home.isDraining()) {
+        serverLoop.add(this);
+        if (serverLoop.isDraining()) {
             drain();
         }
     }
@@ -135,9 +135,9 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     /** Called when the connection turns out to use HTTP/2. */
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        awaitNoLonger();
-        output.limitWaiting(false);
-        home.remove(this);
+        stopAwaiting();
+        output.limitUnsent(false);
+        serverLoop.remove(this);
     }
 
     // Inbound events.
@@ -152,7 +152,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
         pending.add(bytes);
         pendingBytes += bytes.readableBytes();
         if (exchange != null) {
-            exchange.await();
+            exchange.finishIfSentDirectly();
         }
         decode();
     }
@@ -164,14 +164,14 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        awaitNoLonger();
-        home.remove(this);
+        stopAwaiting();
+        serverLoop.remove(this);
         dropPending();
         output.release();
         state = State.LINGERING;
         if (exchange != null) {
-            exchange.gone();
-            forget();
+            exchange.clientGone();
+            clearExchange();
         }
     }
 
@@ -210,31 +210,31 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
                 more = step(current());
             }
         } catch (Fault refusal) {
-            garbled = true;
+            isMalformed = true;
             refuse(refusal);
         }
     }
 
     private boolean mayDecode() {
-        return !garbled
+        return !isMalformed
                 && switch (state) {
                     case NEW, IDLE, HEAD -> output.isWritable();
-                    case EXCHANGE -> exchange != null && exchange.takesBody();
+                    case EXCHANGE -> exchange != null && exchange.acceptsBody();
                     case LINGERING -> false;
                 };
     }
 
     /** Makes one step; false when nothing more can be done now. */
     private boolean step(ByteBuf in) {
-        if (isTaken) {
-            return handOn(in);
+        if (isTakenOver) {
+            return forwardRaw(in);
         }
         var before = in.readableBytes();
         var step = decoder.next(in);
         pendingBytes -= before - in.readableBytes();
         switch (step) {
             case HEAD -> {
-                keepHead();
+                reserveHeaderMemory();
                 begin();
             }
             case CONTENT -> content(in);
@@ -242,7 +242,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
             case MORE -> {
                 noteHead();
                 if (state == State.HEAD) {
-                    keepHead();
+                    reserveHeaderMemory();
                 }
                 return before > 0;
             }
@@ -250,7 +250,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
         return true;
     }
 
-    private boolean handOn(ByteBuf in) {
+    private boolean forwardRaw(ByteBuf in) {
         var count = in.readableBytes();
         pendingBytes -= count;
         if (exchange != null && count > 0) {
@@ -271,8 +271,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
         return Unpooled.EMPTY_BUFFER;
     }
 
-    private void keepHead() {
-        if (!output.keepHead(decoder.headBytes())) {
+    private void reserveHeaderMemory() {
+        if (!output.reserveHeaderMemory(decoder.headBytes())) {
             throw MemoryBudget.exhausted();
         }
     }
@@ -288,8 +288,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
         http10 = head.isHttp10();
         closing |= !head.keepAlive();
         enter(State.EXCHANGE);
-        home.started();
-        awaitNoLonger();
+        serverLoop.started();
+        stopAwaiting();
         var begun = new ServerExchange(source.get(), this, head);
         exchange = begun;
         begun.begin();
@@ -313,13 +313,13 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
 
     private void enter(State next) {
         state = next;
-        sinceNanos = home.clock().nanos();
+        sinceNanos = serverLoop.clock().nanos();
     }
 
     private void refuse(Fault fault) {
         closing = true;
         if (exchange != null) {
-            exchange.broken(fault);
+            exchange.bodyMalformed(fault);
         } else if (state != State.LINGERING) {
             enter(State.LINGERING);
             dropPending();
@@ -330,12 +330,12 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
                             "",
                             id,
                             loop,
-                            sent -> last(sent.with(FieldNames.REQUEST_ID, id)));
+                            sent -> sendLast(sent.with(HeaderNames.REQUEST_ID, id)));
         }
     }
 
-    private void last(Response refusal) {
-        output.whole(refusal, false, Http1Encoder.After.CLOSE);
+    private void sendLast(Response refusal) {
+        output.writeWhole(refusal, false, Http1Encoder.After.CLOSE);
         output.endWhenWritten();
         output.flush();
     }
@@ -349,7 +349,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
 
     @Override
     public LoopClock clock() {
-        return home.clock();
+        return serverLoop.clock();
     }
 
     @Override
@@ -368,8 +368,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public boolean takeMemory(long bytes) {
-        return output.takeMemory(bytes);
+    public boolean reserveMemory(long bytes) {
+        return output.reserveMemory(bytes);
     }
 
     @Override
@@ -383,7 +383,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
             return;
         }
         closing |= !exchange.isBodyEnded() || isLast(exchange);
-        output.whole(response, exchange.isHead(), after());
+        output.writeWhole(response, exchange.isHead(), after());
         finish();
     }
 
@@ -391,43 +391,43 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     public @Nullable DirectResponse direct() {
         return exchange == null || closing || http10 || pendingBytes > 0 || isLast(exchange)
                 ? null
-                : output.direct(home, exchange.isHead());
+                : output.direct(serverLoop, exchange.isHead());
     }
 
     @Override
     public void sentDirectly(ByteBuffer rest) {
         if (exchange != null) {
-            output.rest(rest);
+            output.writeRest(rest);
             finish();
         }
     }
 
-    private void takeOver(RequestHead head, TakenOver by) {
+    private void takeOver(RequestHead head, TakenOver takeover) {
         // Counted before the previous exchange ends, so that a draining server waits for both.
-        home.started();
-        forget();
-        isTaken = true;
+        serverLoop.started();
+        clearExchange();
+        isTakenOver = true;
         output.keepAlive();
         var current = source.get();
-        var alone = new ServerExchange(current, new TakenConnection(this, output), head);
-        exchange = alone;
-        alone.beginAlone(by.call(head, current.threads().pace("connections")));
+        var exclusive = new ServerExchange(current, new TakenConnection(this, output), head);
+        exchange = exclusive;
+        exclusive.beginTakeover(takeover.call(head, current.threads().pace("connections")));
         decode();
     }
 
     @Override
-    public void sendHead(Response response, long bytes) {
+    public void sendHeaders(Response response, long bytes) {
         if (exchange != null) {
-            var isEndTold = bytes >= 0 || exchange.isHead();
-            closing |= (!isEndTold && http10) || isLast(exchange);
-            var length = isEndTold || http10 ? HeadWriter.NONE : HeadWriter.CHUNKED;
-            output.head(response, bytes >= 0 ? bytes : length, after());
+            var isLengthKnown = bytes >= 0 || exchange.isHead();
+            closing |= (!isLengthKnown && http10) || isLast(exchange);
+            var length = isLengthKnown || http10 ? HeadWriter.NONE : HeadWriter.CHUNKED;
+            output.writeHeaders(response, bytes >= 0 ? bytes : length, after());
         }
     }
 
     @Override
     public void sendContent(byte[] bytes, int count, IntConsumer sent) {
-        output.content(bytes, count, sent);
+        output.writeContent(bytes, count, sent);
     }
 
     @Override
@@ -456,8 +456,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     @Override
     public void abort() {
         if (exchange != null) {
-            forget();
-            output.cut();
+            clearExchange();
+            output.abort();
         }
     }
 
@@ -472,8 +472,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
      * they replace connections themselves.
      */
     private boolean isLast(ServerExchange current) {
-        var isOld = sinceNanos - openedNanos > ageNanos;
-        return home.isRetiring() || (isOld && current.isReconnecting());
+        var isOld = sinceNanos - openedNanos > maxAgeNanos;
+        return serverLoop.isRetiring() || (isOld && current.isReconnecting());
     }
 
     private Http1Encoder.After after() {
@@ -484,7 +484,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     }
 
     private void finish() {
-        forget();
+        clearExchange();
         if (closing) {
             closeAfterResponse();
         } else {
@@ -494,25 +494,25 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     }
 
     /** The call with exclusive use of the connection is done; the client may still send. */
-    void endTaken() {
+    void endTakeover() {
         if (exchange != null) {
-            forget();
+            clearExchange();
             enter(State.LINGERING);
             dropPending();
             output.endWhenWritten();
         }
     }
 
-    private void forget() {
+    private void clearExchange() {
         exchange = null;
-        output.keepHead(0);
-        home.ended();
+        output.reserveHeaderMemory(0);
+        serverLoop.ended();
     }
 
     // Closing.
 
     private void closeAfterResponse() {
-        var isAllRead = decoder.isIdle() && pendingBytes == 0 && !garbled;
+        var isAllRead = decoder.isIdle() && pendingBytes == 0 && !isMalformed;
         enter(State.LINGERING);
         dropPending();
         if (isAllRead) {
@@ -525,34 +525,34 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
     @Override
     public void drain() {
         if (exchange != null) {
-            exchange.await();
+            exchange.finishIfSentDirectly();
         }
         closing = true;
-        if (state == State.NEW && home.isRetiring()) {
+        if (state == State.NEW && serverLoop.isRetiring()) {
             // Clients were told to reconnect: the first request may be in flight.
             isAwaited = true;
             enter(State.NEW);
-            home.started();
+            serverLoop.started();
         } else if (state == State.NEW || state == State.IDLE) {
             isAwaited = true;
-            home.started();
-            dismiss();
+            serverLoop.started();
+            closeIdle();
         }
     }
 
     /** Closes an idle connection. */
-    private void dismiss() {
-        output.whole(UNUSED, false, Http1Encoder.After.CLOSE);
+    private void closeIdle() {
+        output.writeWhole(IDLE_TIMEOUT_RESPONSE, false, Http1Encoder.After.CLOSE);
         enter(State.LINGERING);
         dropPending();
         output.endWhenWritten();
     }
 
     /** The first request has arrived, or never will. */
-    private void awaitNoLonger() {
+    private void stopAwaiting() {
         if (isAwaited) {
             isAwaited = false;
-            home.ended();
+            serverLoop.ended();
         }
     }
 
@@ -586,8 +586,9 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
         var age = nowNanos - sinceNanos;
         var limits = parts.limits();
         switch (state) {
-            case NEW -> dismissAfter(age, isAwaited ? AWAITED_NANOS : limits.firstByteNanos());
-            case IDLE -> dismissAfter(age, home.idleNanos(limits.idleNanos(), parts.budget()));
+            case NEW -> closeIdleAfter(age, isAwaited ? DRAIN_WAIT_NANOS : limits.firstByteNanos());
+            case IDLE ->
+                    closeIdleAfter(age, serverLoop.idleNanos(limits.idleNanos(), parts.budget()));
             case LINGERING -> linger(nowNanos);
             case HEAD -> {
                 if (age > limits.headerNanos()) {
@@ -601,21 +602,21 @@ final class Http1Connection extends ChannelInboundHandlerAdapter
             }
         }
         output.flush();
-        output.settle();
+        output.reportMemory();
     }
 
     /** The connection stays open while the client reads the last response, however slowly. */
     private void linger(long nowNanos) {
         if (writes.isWaiting()) {
             sinceNanos = nowNanos;
-        } else if (nowNanos - sinceNanos > (isAwaited ? AWAITED_NANOS : LINGER_NANOS)) {
+        } else if (nowNanos - sinceNanos > (isAwaited ? DRAIN_WAIT_NANOS : LINGER_NANOS)) {
             output.close();
         }
     }
 
-    private void dismissAfter(long age, long limit) {
+    private void closeIdleAfter(long age, long limit) {
         if (age > limit) {
-            dismiss();
+            closeIdle();
         }
     }
 }

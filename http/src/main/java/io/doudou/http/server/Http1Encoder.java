@@ -80,7 +80,7 @@ final class Http1Encoder {
 
     private static void write(HeadWriter out, Response response, long bodyBytes, LoopClock clock) {
         out.put(STATUS_LINES[response.status()])
-                .fields(FieldList.of(response.headers()))
+                .headers(FieldList.of(response.headers()))
                 .put(clock.dateLine())
                 .framing(bodyBytes);
     }

@@ -3,7 +3,7 @@ package io.doudou.http.server;
 import io.doudou.http.Body;
 import io.doudou.http.Response;
 import io.doudou.http.inbound.HeldBytes;
-import io.doudou.http.inbound.RoomProbe;
+import io.doudou.http.inbound.WritableProbe;
 import io.doudou.http.loop.KeepAlive;
 import io.doudou.http.loop.OpenSocket;
 import io.doudou.http.wire.HeadWriter;
@@ -35,7 +35,7 @@ final class Http1Output {
      * Watermarks for unsent small responses: above the high one, no further request is handled
      * until the unsent bytes fall below the low one.
      */
-    private static final WriteBufferWaterMark WAITING_BYTES =
+    private static final WriteBufferWaterMark WATER_MARKS =
             new WriteBufferWaterMark(4 << 10, 16 << 10);
 
     private static final byte[] CONTINUE =
@@ -45,7 +45,7 @@ final class Http1Output {
 
     private final Channel channel;
     private final Http1Encoder encoder;
-    private final PieceBuffer pieces;
+    private final ChunkBuffer chunkBuffer;
     private final HeldBytes held;
 
     // Null with TLS.
@@ -60,12 +60,12 @@ final class Http1Output {
     private int reservedBytes;
 
     private boolean unflushed;
-    private boolean isAwaitingRoom;
+    private boolean isAwaitingWritable;
 
-    Http1Output(Channel channel, ServerLoop home, HeldBytes held) {
+    Http1Output(Channel channel, ServerLoop serverLoop, HeldBytes held) {
         this.channel = channel;
-        this.encoder = home.encoder();
-        this.pieces = home.pieces();
+        this.encoder = serverLoop.encoder();
+        this.chunkBuffer = serverLoop.chunkBuffer();
         this.held = held;
     }
 
@@ -79,8 +79,8 @@ final class Http1Output {
     }
 
     /** Limits the unsent small responses of a client that keeps sending requests. */
-    void limitWaiting(boolean on) {
-        var marks = on ? WAITING_BYTES : WriteBufferWaterMark.DEFAULT;
+    void limitUnsent(boolean on) {
+        var marks = on ? WATER_MARKS : WriteBufferWaterMark.DEFAULT;
         channel.config().setWriteBufferWaterMark(marks);
     }
 
@@ -90,12 +90,12 @@ final class Http1Output {
     }
 
     /** Reserves memory for a whole response until it was sent; false if there is too little. */
-    boolean takeMemory(long bytes) {
+    boolean reserveMemory(long bytes) {
         return held.tryHold(bytes);
     }
 
     /** Writes headers and body together; sent with the next {@link #flush}. */
-    void whole(Response response, boolean headOnly, Http1Encoder.After after) {
+    void writeWhole(Response response, boolean headOnly, Http1Encoder.After after) {
         var content = response.body() instanceof Body.Bytes bytes ? bytes.content() : NOTHING;
         var length = response.mayHaveBody() ? content.length : HeadWriter.NONE;
         var out = channel.alloc().directBuffer(encoder.headBytes() + content.length);
@@ -108,14 +108,14 @@ final class Http1Output {
     }
 
     /** Lets another thread send the response; null when earlier bytes still wait. */
-    @Nullable DirectResponse direct(ServerLoop home, boolean isHeadOnly) {
+    @Nullable DirectResponse direct(ServerLoop serverLoop, boolean isHeadOnly) {
         return socket == null || unflushed || OpenSocket.unsentBytes(channel) > 0
                 ? null
-                : new DirectResponse(socket, home, isHeadOnly);
+                : new DirectResponse(socket, serverLoop, isHeadOnly);
     }
 
     /** Sends the rest of a response that another thread has begun to send. */
-    void rest(ByteBuffer bytes) {
+    void writeRest(ByteBuffer bytes) {
         if (bytes.hasRemaining()) {
             channel.write(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
             unflushed = true;
@@ -127,10 +127,10 @@ final class Http1Output {
      *
      * @param length of the body, {@link HeadWriter#CHUNKED} or {@link HeadWriter#NONE}
      */
-    void head(Response response, long length, Http1Encoder.After after) {
+    void writeHeaders(Response response, long length, Http1Encoder.After after) {
         chunked = length == HeadWriter.CHUNKED;
         untilClose = length == HeadWriter.NONE;
-        reservedBytes = BodySender.ROOM_MIN;
+        reservedBytes = BodySender.ALLOWANCE_MIN;
         var out = channel.alloc().directBuffer(encoder.headBytes());
         encoder.head(out, response, length, after);
         channel.write(out, channel.voidPromise());
@@ -141,10 +141,10 @@ final class Http1Output {
      * Writes a piece of the body, sent with the next {@link #flush}. Calls {@code sent} when it was
      * sent or never will be.
      */
-    void content(byte[] bytes, int count, IntConsumer sent) {
-        var out = pieces.take(count + CHUNK_FRAME_BYTES, channel.alloc());
+    void writeContent(byte[] bytes, int count, IntConsumer sent) {
+        var out = chunkBuffer.take(count + CHUNK_FRAME_BYTES, channel.alloc());
         if (chunked) {
-            out.writeBytes(HeadWriter.chunkHead(count));
+            out.writeBytes(HeadWriter.chunkSizeLine(count));
         }
         out.writeBytes(bytes, 0, count);
         if (chunked) {
@@ -167,15 +167,15 @@ final class Http1Output {
         if (unflushed) {
             unflushed = false;
             channel.flush();
-            if (held.isAny()) {
-                settle();
+            if (held.holdsAny()) {
+                reportMemory();
             }
         }
     }
 
     /** Reports the memory that the connection uses to the server's budget. */
-    void settle() {
-        held.settle(heldBytes());
+    void reportMemory() {
+        held.adjust(heldBytes());
     }
 
     /** Parsed headers take twice their size on the wire. */
@@ -185,7 +185,7 @@ final class Http1Output {
     }
 
     /** Reserves memory for request headers of this size; pass 0 when the request is done. */
-    boolean keepHead(int bytes) {
+    boolean reserveHeaderMemory(int bytes) {
         headBytes = bytes;
         return held.tryHold(heldBytes());
     }
@@ -200,32 +200,34 @@ final class Http1Output {
             channel.flush();
         }
         unflushed = false;
-        isAwaitingRoom = true;
-        RoomProbe.await(
+        isAwaitingWritable = true;
+        WritableProbe.await(
                 channel,
                 () -> {
-                    isAwaitingRoom = false;
-                    ready.accept(roomBytes());
+                    isAwaitingWritable = false;
+                    ready.accept(writableBytes());
                 });
     }
 
     /** Unsent bytes, plus 1 while {@link #whenWritable} waits, so that the write timeout runs. */
     long waitingBytes() {
-        return OpenSocket.unsentBytes(channel) + (isAwaitingRoom ? 1 : 0);
+        return OpenSocket.unsentBytes(channel) + (isAwaitingWritable ? 1 : 0);
     }
 
     /**
      * Linux reports a socket as writable when a third of its send buffer is free. Java reports half
      * of the real size, so half of that number, a quarter of the buffer, is sure to fit.
      */
-    private int roomBytes() {
+    private int writableBytes() {
         var buffer = channel.config().getOption(ChannelOption.SO_SNDBUF);
-        return buffer == null ? BodySender.ROOM_MIN : Math.max(BodySender.ROOM_MIN, buffer / 2);
+        return buffer == null
+                ? BodySender.ALLOWANCE_MIN
+                : Math.max(BodySender.ALLOWANCE_MIN, buffer / 2);
     }
 
     /** Called when the connection is closed: releases its memory in the budget. */
     void release() {
-        held.settle(0);
+        held.adjust(0);
     }
 
     /**
@@ -241,7 +243,7 @@ final class Http1Output {
             channel.config().setAutoRead(!isFull);
         }
         if (isFull) {
-            settle();
+            reportMemory();
         }
     }
 
@@ -258,7 +260,7 @@ final class Http1Output {
      * Aborts in the middle of a body, so that the client cannot mistake it for complete: a
      * close-delimited response ends with a reset, and TLS sends no closing alert.
      */
-    void cut() {
+    void abort() {
         if (untilClose) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }

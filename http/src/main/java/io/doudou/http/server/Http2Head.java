@@ -9,10 +9,10 @@ import io.doudou.http.inbound.HeadParser;
 import io.doudou.http.inbound.HttpLimits;
 import io.doudou.http.inbound.LoopClock;
 import io.doudou.http.inbound.RequestHead;
-import io.doudou.http.text.FieldNames;
-import io.doudou.http.text.FieldText;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.wire.HeaderLines;
-import io.doudou.http.wire.Http2Fields;
+import io.doudou.http.wire.Http2HeaderCodec;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 
@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Converts headers between HTTP/2 and the server's own types (RFC 9113, 8.2 and 8.3). Checks the
- * pseudo-headers itself, and leaves the others to {@link Http2Fields}.
+ * pseudo-headers itself, and leaves the others to {@link Http2HeaderCodec}.
  */
 final class Http2Head {
 
@@ -36,14 +36,14 @@ final class Http2Head {
     static RequestHead of(Http2Headers from, boolean isEnd, HttpLimits limits) {
         var method = text(from.method());
         var path = text(from.path());
-        if (!FieldText.isToken(method) || !isTarget(path)) {
+        if (!HeaderSyntax.isToken(method) || !isTarget(path)) {
             throw malformed("The request has no method or no path.");
         }
         if (path.length() > limits.uriBytesMax()) {
             throw new Fault(414, "uri.too-long", "The path is too long.");
         }
         var headers = new FieldList();
-        Http2Fields.read(from, headers, limits.headerCountMax());
+        Http2HeaderCodec.read(from, headers, limits.headerCountMax());
         host(from.authority(), headers);
         return new RequestHead(
                 method,
@@ -52,7 +52,7 @@ final class Http2Head {
                 bodyBytes(headers, isEnd),
                 false,
                 true,
-                expects(headers),
+                expectsContinue(headers),
                 true);
     }
 
@@ -68,7 +68,7 @@ final class Http2Head {
      */
     static Http2Headers of(Response response, long bytes, LoopClock clock) {
         var headers = interim(response.status());
-        Http2Fields.write(FieldList.of(response.headers()), headers);
+        Http2HeaderCodec.write(FieldList.of(response.headers()), headers);
         headers.add("date", date(clock.dateLine()));
         if (bytes >= 0) {
             headers.add("content-length", Long.toString(bytes));
@@ -87,22 +87,22 @@ final class Http2Head {
     }
 
     private static void host(@Nullable CharSequence authority, FieldList headers) {
-        var hosts = headers.all(FieldNames.HOST);
+        var hosts = headers.all(HeaderNames.HOST);
         var host = authority != null ? authority.toString() : String.join(",", hosts);
         HeadParser.checkHost(host);
-        headers.set(FieldNames.HOST, host);
+        headers.set(HeaderNames.HOST, host);
     }
 
     private static long bodyBytes(FieldList headers, boolean isEnd) {
-        var length = headers.get(FieldNames.CONTENT_LENGTH);
+        var length = headers.get(HeaderNames.CONTENT_LENGTH);
         if (isEnd) {
             return 0;
         }
         return length == null ? RequestHead.UNKNOWN : HeaderLines.parseLength(length);
     }
 
-    private static boolean expects(FieldList headers) {
-        var expect = headers.get(FieldNames.EXPECT);
+    private static boolean expectsContinue(FieldList headers) {
+        var expect = headers.get(HeaderNames.EXPECT);
         return expect != null && expect.equalsIgnoreCase("100-continue");
     }
 

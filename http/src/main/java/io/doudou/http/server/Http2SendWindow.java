@@ -31,9 +31,9 @@ final class Http2SendWindow {
     }
 
     private void changed(Http2Stream stream) {
-        Runnable told = stream.getProperty(listener);
-        if (told != null) {
-            told.run();
+        Runnable callback = stream.getProperty(listener);
+        if (callback != null) {
+            callback.run();
         }
     }
 
@@ -49,7 +49,7 @@ final class Http2SendWindow {
             return 0;
         }
         var all = windows.windowSize(connection.connectionStream());
-        var share = Math.max(BodySender.ROOM_MIN, all / connection.numActiveStreams());
+        var share = Math.max(BodySender.ALLOWANCE_MIN, all / connection.numActiveStreams());
         return Math.min(windows.windowSize(open), share);
     }
 }

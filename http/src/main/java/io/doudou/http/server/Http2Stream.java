@@ -11,7 +11,7 @@ import io.doudou.http.inbound.UploadWindow;
 import io.doudou.http.inbound.WriteWatch;
 import io.doudou.http.loop.Http2Causes;
 import io.doudou.http.memory.MemoryBudget;
-import io.doudou.http.wire.Http2Fields;
+import io.doudou.http.wire.Http2HeaderCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,8 +54,8 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     private static final Logger LOG = System.getLogger(Http2Stream.class.getName());
 
     private final ServerParts parts;
-    private final ServerLoop home;
-    private final Http2Guard connection;
+    private final ServerLoop serverLoop;
+    private final Http2Lifecycle connection;
     private final Http2StreamChannel channel;
     private final WriteWatch writes;
     private final Http2Memory memory;
@@ -68,24 +68,27 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     private int unsent;
     private @Nullable IntConsumer whenWritable;
     private boolean isLingering;
-    private long answeredNanos;
+    private long respondedNanos;
 
     Http2Stream(
-            ServerParts parts, ServerLoop home, Http2Guard connection, Http2StreamChannel channel) {
+            ServerParts parts,
+            ServerLoop serverLoop,
+            Http2Lifecycle connection,
+            Http2StreamChannel channel) {
         this.parts = parts;
-        this.home = home;
+        this.serverLoop = serverLoop;
         this.connection = connection;
         this.channel = channel;
         this.writes = new WriteWatch(this::waiting, parts.limits().writeNanos());
         this.memory = new Http2Memory(parts.budget());
-        this.window = connection.room().upload(channel.stream().id(), parts.budget());
+        this.window = connection.sendWindow().upload(channel.stream().id(), parts.budget());
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        home.add(this);
+        serverLoop.add(this);
         connection.opened();
-        connection.room().whenChanged(channel.stream().id(), this::tellWhenWritable);
+        connection.sendWindow().whenChanged(channel.stream().id(), this::notifyIfWritable);
         channel.config().setOption(Http2StreamChannelOption.AUTO_STREAM_FLOW_CONTROL, false);
     }
 
@@ -106,11 +109,11 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        home.remove(this);
+        serverLoop.remove(this);
         connection.closed();
         memory.release();
         window.release();
-        gone();
+        clientGone();
     }
 
     /** The codec resets the stream of a client that broke the protocol, with the right code. */
@@ -159,18 +162,18 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
         }
         var begun = new ServerExchange(parts, this, head);
         exchange = begun;
-        home.started();
+        serverLoop.started();
         if (refusal == null) {
             begun.begin();
         } else {
-            begun.broken(refusal);
+            begun.bodyMalformed(refusal);
         }
     }
 
     private void data(Http2DataFrame frame) {
         var in = frame.content();
         unread += frame.initialFlowControlledBytes();
-        giveUpWithoutMemory();
+        failIfNoMemory();
         if (exchange != null && in.isReadable()) {
             exchange.content(in, in.readableBytes());
         }
@@ -181,9 +184,9 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     }
 
     /** Fails a body that the handler does not read, when there is no memory to keep it. */
-    private void giveUpWithoutMemory() {
-        if (exchange != null && isHeldUp() && !parts.bodies().tryTake(0)) {
-            exchange.broken(MemoryBudget.exhausted());
+    private void failIfNoMemory() {
+        if (exchange != null && isBodyPaused() && !parts.bodies().tryTake(0)) {
+            exchange.bodyMalformed(MemoryBudget.exhausted());
         }
     }
 
@@ -193,24 +196,24 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
         }
     }
 
-    private void gone() {
+    private void clientGone() {
         if (exchange != null) {
-            exchange.gone();
-            forget();
+            exchange.clientGone();
+            clearExchange();
         }
     }
 
     /** The client's window stays closed until the handler reads more (RFC 9113, 5.2). */
     private void openWindow() {
-        if (unread > 0 && !isHeldUp()) {
+        if (unread > 0 && !isBodyPaused()) {
             window.read(unread);
             channel.writeAndFlush(new DefaultHttp2WindowUpdateFrame(unread));
             unread = 0;
         }
     }
 
-    private boolean isHeldUp() {
-        return exchange != null && !exchange.isBodyEnded() && !exchange.takesBody();
+    private boolean isBodyPaused() {
+        return exchange != null && !exchange.isBodyEnded() && !exchange.acceptsBody();
     }
 
     // Output of the exchange.
@@ -222,7 +225,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
 
     @Override
     public LoopClock clock() {
-        return home.clock();
+        return serverLoop.clock();
     }
 
     @Override
@@ -237,8 +240,8 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
 
     /** All streams share the initial window, and a stalled one keeps its part. */
     @Override
-    public int roomFirst() {
-        return BodySender.ROOM_MIN;
+    public int initialAllowance() {
+        return BodySender.ALLOWANCE_MIN;
     }
 
     @Override
@@ -248,7 +251,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public boolean takeMemory(long bytes) {
+    public boolean reserveMemory(long bytes) {
         return memory.tryHold(bytes);
     }
 
@@ -259,21 +262,21 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
         }
         var content = response.body() instanceof Body.Bytes bytes ? bytes.content() : new byte[0];
         if (response.trailers().count() > 0) {
-            write(new DefaultHttp2HeadersFrame(head(response, RequestHead.UNKNOWN), false));
+            write(new DefaultHttp2HeadersFrame(toHeaders(response, RequestHead.UNKNOWN), false));
             write(content, content.length, false, sent -> {});
             sendEnd(response.trailers());
             return;
         }
         var length = response.mayHaveBody() ? content.length : RequestHead.UNKNOWN;
-        var isBare = exchange.isHead() || content.length == 0 || !response.mayHaveBody();
-        write(new DefaultHttp2HeadersFrame(head(response, length), isBare));
-        if (!isBare) {
+        var hasNoBody = exchange.isHead() || content.length == 0 || !response.mayHaveBody();
+        write(new DefaultHttp2HeadersFrame(toHeaders(response, length), hasNoBody));
+        if (!hasNoBody) {
             write(content, content.length, true, sent -> {});
         }
         finish();
     }
 
-    private Http2Headers head(Response response, long bytes) {
+    private Http2Headers toHeaders(Response response, long bytes) {
         return Http2Head.of(response, bytes, clock());
     }
 
@@ -284,7 +287,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
             return;
         }
         var headers = new DefaultHttp2Headers(false);
-        Http2Fields.write(trailers, headers);
+        Http2HeaderCodec.write(trailers, headers);
         write(new DefaultHttp2HeadersFrame(headers, true));
         finish();
     }
@@ -296,9 +299,9 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public void sendHead(Response response, long bytes) {
+    public void sendHeaders(Response response, long bytes) {
         if (exchange != null) {
-            write(new DefaultHttp2HeadersFrame(head(response, bytes), exchange.isHead()));
+            write(new DefaultHttp2HeadersFrame(toHeaders(response, bytes), exchange.isHead()));
         }
     }
 
@@ -310,13 +313,13 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     @Override
     public void whenWritable(IntConsumer ready) {
         whenWritable = ready;
-        tellWhenWritable();
+        notifyIfWritable();
     }
 
-    private void tellWhenWritable() {
+    private void notifyIfWritable() {
         var ready = whenWritable;
         if (ready != null && unsent == 0) {
-            var bytes = connection.room().bytes(channel.stream().id());
+            var bytes = connection.sendWindow().bytes(channel.stream().id());
             if (bytes > 0) {
                 whenWritable = null;
                 ready.accept(bytes);
@@ -347,7 +350,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     @Override
     public void abort() {
         if (exchange != null) {
-            forget();
+            clearExchange();
             reset(Http2Error.INTERNAL_ERROR);
         }
     }
@@ -359,15 +362,15 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
 
     private void write(byte[] bytes, int count, boolean isEnd, IntConsumer sent) {
         unsent += count;
-        memory.settle(unsent);
+        memory.adjust(unsent);
         var content = Unpooled.wrappedBuffer(bytes, 0, count);
         write(new DefaultHttp2DataFrame(content, isEnd))
                 .addListener(
                         done -> {
                             unsent -= count;
-                            memory.settle(unsent);
+                            memory.adjust(unsent);
                             sent.accept(count);
-                            tellWhenWritable();
+                            notifyIfWritable();
                         });
     }
 
@@ -388,15 +391,15 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
      */
     private void finish() {
         isLingering = exchange != null && !exchange.isBodyEnded();
-        answeredNanos = home.clock().nanos();
+        respondedNanos = serverLoop.clock().nanos();
         connection.flushSoon();
-        forget();
+        clearExchange();
     }
 
-    private void forget() {
+    private void clearExchange() {
         exchange = null;
         whenWritable = null;
-        home.ended();
+        serverLoop.ended();
     }
 
     private void reset(Http2Error error) {
@@ -410,7 +413,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     public void check(long nowNanos) {
         if (writes.isStuck(nowNanos)) {
             reset(Http2Error.CANCEL);
-        } else if (isLingering && unsent == 0 && nowNanos - answeredNanos > LINGER_NANOS) {
+        } else if (isLingering && unsent == 0 && nowNanos - respondedNanos > LINGER_NANOS) {
             isLingering = false;
             reset(Http2Error.NO_ERROR);
         } else if (exchange != null) {

@@ -81,16 +81,16 @@ public final class HttpServer implements Listening {
         }
     }
 
-    private Optional<Future<?>> watch(WatchedCertificate certificate, Duration pause) {
+    private Optional<Future<?>> watch(WatchedCertificate certificate, Duration interval) {
         // Reading files blocks, so it must not run on the loop.
-        return pause.isZero()
+        return interval.isZero()
                 ? Optional.empty()
                 : Optional.of(
                         engine.acceptors()
                                 .scheduleAtFixedRate(
                                         () -> Thread.ofVirtual().start(certificate::refresh),
-                                        pause.toNanos(),
-                                        pause.toNanos(),
+                                        interval.toNanos(),
+                                        interval.toNanos(),
                                         TimeUnit.NANOSECONDS));
     }
 
@@ -140,14 +140,14 @@ public final class HttpServer implements Listening {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadBuffers(parts.budget()))
-                .childHandler(new Connect())
+                .childHandler(new ConnectionInitializer())
                 .bind(address)
                 .awaitUninterruptibly();
     }
 
     /** Replaces the parts that handle further requests, also on open connections. */
-    public void answerWith(ServerParts others) {
-        parts = others;
+    public void replaceParts(ServerParts newParts) {
+        parts = newParts;
     }
 
     @Override
@@ -165,18 +165,19 @@ public final class HttpServer implements Listening {
 
     @Override
     public void retire() {
-        loops.values().forEach(ServerLoop::stopSoon);
-        loops.forEach((loop, shared) -> loop.submit(shared::retire).awaitUninterruptibly());
+        loops.values().forEach(ServerLoop::markStopping);
+        loops.forEach((loop, serverLoop) -> loop.submit(serverLoop::retire).awaitUninterruptibly());
     }
 
     /** Also stops accepting connections, and tells clients to close theirs. */
     @Override
     public boolean drain(Duration grace) throws InterruptedException {
-        loops.values().forEach(ServerLoop::stopSoon);
+        loops.values().forEach(ServerLoop::markStopping);
         stopListening(listener());
-        var quiet = new CountDownLatch(loops.size());
-        loops.forEach((loop, shared) -> loop.execute(() -> shared.drain(quiet::countDown)));
-        return quiet.await(grace.toNanos(), TimeUnit.NANOSECONDS);
+        var drained = new CountDownLatch(loops.size());
+        loops.forEach(
+                (loop, serverLoop) -> loop.execute(() -> serverLoop.drain(drained::countDown)));
+        return drained.await(grace.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Ends everything at once, and interrupts running handlers. Idempotent. */
@@ -190,7 +191,7 @@ public final class HttpServer implements Listening {
         if (listener != null && listener.isOpen()) {
             stopListening(listener);
         }
-        loops.forEach((loop, shared) -> loop.submit(shared::close).awaitUninterruptibly());
+        loops.forEach((loop, serverLoop) -> loop.submit(serverLoop::close).awaitUninterruptibly());
     }
 
     /**
@@ -216,7 +217,7 @@ public final class HttpServer implements Listening {
     }
 
     /** Reserves the memory that a connection needs besides bodies, until it is closed. */
-    private boolean takeMemory(Channel channel) {
+    private boolean reserveMemory(Channel channel) {
         var budget = parts.budget();
         if (!budget.tryTakeSmall(MemoryBudget.SMALL_BYTES)) {
             return false;
@@ -228,20 +229,20 @@ public final class HttpServer implements Listening {
     /** Adds the handlers of a new connection. */
     @SuppressWarnings(
             "FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
-    private final class Connect extends ChannelInitializer<Channel> {
+    private final class ConnectionInitializer extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel channel) {
-            var home = Objects.requireNonNull(loops.get(channel.eventLoop()), "not our loop");
-            if (home.isFull() || !takeMemory(channel)) {
+            var serverLoop = Objects.requireNonNull(loops.get(channel.eventLoop()), "not our loop");
+            if (serverLoop.isFull() || !reserveMemory(channel)) {
                 channel.close();
             } else if (tls.isPresent()) {
                 channel.pipeline()
                         .addLast(tls.get().context().newHandler(channel.alloc()))
-                        .addLast(new Tls.Choice(() -> parts, home));
+                        .addLast(new Tls.ProtocolNegotiator(() -> parts, serverLoop));
             } else {
-                var http1 = new Http1Connection(() -> parts, home, channel);
+                var http1 = new Http1Connection(() -> parts, serverLoop, channel);
                 channel.pipeline()
-                        .addLast(new PrefaceHandler(() -> parts, home, http1))
+                        .addLast(new PrefaceHandler(() -> parts, serverLoop, http1))
                         .addLast(http1);
             }
         }

@@ -19,27 +19,27 @@ final class PrefaceHandler extends ChannelInboundHandlerAdapter {
     private static final byte[] PREFACE = "PRI ".getBytes(StandardCharsets.US_ASCII);
 
     private final Supplier<ServerParts> parts;
-    private final ServerLoop home;
+    private final ServerLoop serverLoop;
     private final Http1Connection http1;
-    private ByteBuf begin = Unpooled.EMPTY_BUFFER;
+    private ByteBuf firstBytes = Unpooled.EMPTY_BUFFER;
 
-    PrefaceHandler(Supplier<ServerParts> parts, ServerLoop home, Http1Connection http1) {
+    PrefaceHandler(Supplier<ServerParts> parts, ServerLoop serverLoop, Http1Connection http1) {
         this.parts = parts;
-        this.home = home;
+        this.serverLoop = serverLoop;
         this.http1 = http1;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        begin = Unpooled.wrappedBuffer(begin, (ByteBuf) message);
-        var count = Math.min(begin.readableBytes(), PREFACE.length);
+        firstBytes = Unpooled.wrappedBuffer(firstBytes, (ByteBuf) message);
+        var count = Math.min(firstBytes.readableBytes(), PREFACE.length);
         var at = 0;
-        while (at < count && begin.getByte(begin.readerIndex() + at) == PREFACE[at]) {
+        while (at < count && firstBytes.getByte(firstBytes.readerIndex() + at) == PREFACE[at]) {
             at++;
         }
         if (at == PREFACE.length) {
             context.pipeline().remove(http1);
-            Http2Guard.install(parts, home, context.channel());
+            Http2Lifecycle.install(parts, serverLoop, context.channel());
             context.pipeline().remove(this);
         } else if (at < count) {
             context.pipeline().remove(this);
@@ -49,16 +49,16 @@ final class PrefaceHandler extends ChannelInboundHandlerAdapter {
     /** Passes the inspected bytes to the next handler. */
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        if (begin.isReadable()) {
-            context.fireChannelRead(begin);
+        if (firstBytes.isReadable()) {
+            context.fireChannelRead(firstBytes);
             context.fireChannelReadComplete();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        begin.release();
-        begin = Unpooled.EMPTY_BUFFER;
+        firstBytes.release();
+        firstBytes = Unpooled.EMPTY_BUFFER;
         context.fireChannelInactive();
     }
 }

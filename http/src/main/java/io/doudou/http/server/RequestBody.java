@@ -19,16 +19,16 @@ import java.util.OptionalLong;
  */
 final class RequestBody {
 
-    private final long announced;
+    private final long declaredLength;
     private @Nullable BodyCollector collector;
     private @Nullable BodyPipe pipe;
     private boolean ended;
 
     /**
-     * @param announced length that the client gave, or {@code RequestHead.UNKNOWN}
+     * @param declaredLength length that the client gave, or {@code RequestHead.UNKNOWN}
      */
-    RequestBody(long announced) {
-        this.announced = announced;
+    RequestBody(long declaredLength) {
+        this.declaredLength = declaredLength;
     }
 
     /**
@@ -36,8 +36,9 @@ final class RequestBody {
      *
      * @throws Fault 413 when it would be too large
      */
-    void gather(ServerParts parts) {
-        collector = new BodyCollector(announced, parts.limits().bodyBytesMax(), parts.bodies());
+    void collect(ServerParts parts) {
+        collector =
+                new BodyCollector(declaredLength, parts.limits().bodyBytesMax(), parts.bodies());
     }
 
     /**
@@ -50,7 +51,7 @@ final class RequestBody {
      */
     Body.Stream stream(long bytesMax, boolean isLines, MemoryBudget budget, Runnable resume) {
         pipe = new BodyPipe(bytesMax, isLines, budget, resume);
-        var size = announced < 0 ? OptionalLong.empty() : OptionalLong.of(announced);
+        var size = declaredLength < 0 ? OptionalLong.empty() : OptionalLong.of(declaredLength);
         return new Body.Stream(size, pipe);
     }
 
@@ -86,7 +87,7 @@ final class RequestBody {
     }
 
     /** The collected body; an empty one when nothing was collected. */
-    Body gathered() {
+    Body collected() {
         return collector == null ? Response.NO_BODY : new Body.Bytes(collector.content());
     }
 
@@ -106,7 +107,7 @@ final class RequestBody {
     }
 
     /** Whether more of the body can be accepted now. */
-    boolean takesMore() {
+    boolean acceptsMore() {
         return !ended && (pipe == null || !pipe.isFull());
     }
 

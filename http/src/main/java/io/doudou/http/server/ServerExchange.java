@@ -16,7 +16,7 @@ import io.doudou.http.loop.HandlerEnd;
 import io.doudou.http.loop.RunningHandler;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.protocol.TakenOver;
-import io.doudou.http.text.FieldNames;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.protocol.ProblemDocument;
 import io.doudou.protocol.Reply;
@@ -32,7 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 /**
  * One request and its response, whatever the protocol: receives the body, runs the handler, sends
  * its response, and interrupts the handler when the client no longer waits. Confined to the event
- * loop of its connection; {@link HandlerRun} has the part that runs on the handler's thread.
+ * loop of its connection; {@link HandlerTask} has the part that runs on the handler's thread.
  */
 final class ServerExchange {
 
@@ -60,7 +60,7 @@ final class ServerExchange {
     private static final long DROPPED_BYTES_MAX = 64 << 10;
 
     /** How many heartbeats an idle stream sends within the idle timeout. */
-    private static final int IDLE_SIGNS = 4;
+    private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
     private static final byte[] NONE = new byte[0];
 
@@ -75,19 +75,19 @@ final class ServerExchange {
     private State state = State.RECEIVING;
     private Target target = new Target("", "");
     private RouteTable.@Nullable Found found;
-    private @Nullable BodySender outlet;
+    private @Nullable BodySender bodySender;
 
     // The request, if its protocol is not HTTP with JSON; null if the path selects the route.
-    private @Nullable ProtocolRequest spoken;
-    private long endNanos;
-    private boolean hasEnd;
+    private @Nullable ProtocolRequest protocolRequest;
+    private long callerDeadlineNanos;
+    private boolean hasCallerDeadline;
 
     // Values are still arriving, so there is no deadline yet.
-    private boolean isLasting;
+    private boolean isReceivingStream;
     private long beganNanos;
 
     // When body bytes last arrived.
-    private long sinceNanos;
+    private long lastReadNanos;
     private long deadlineNanos;
     private @Nullable Thread thread;
 
@@ -107,18 +107,18 @@ final class ServerExchange {
         this.head = head;
         this.headers = FieldList.from(head.headers());
         this.body = new RequestBody(head.bodyBytes());
-        this.requestId = parts.ids().of(headers.get(FieldNames.REQUEST_ID));
+        this.requestId = parts.ids().of(headers.get(HeaderNames.REQUEST_ID));
     }
 
     /** Called when the headers have arrived: selects the route and how to read the body. */
     void begin() {
         beganNanos = connection.clock().nanos();
-        sinceNanos = beganNanos;
-        if (!requestId.equals(headers.get(FieldNames.REQUEST_ID))) {
-            headers.set(FieldNames.REQUEST_ID, requestId);
+        lastReadNanos = beganNanos;
+        if (!requestId.equals(headers.get(HeaderNames.REQUEST_ID))) {
+            headers.set(HeaderNames.REQUEST_ID, requestId);
         }
         try {
-            var call = parts.dispatcher().spoken(head);
+            var call = parts.dispatcher().protocolRequest(head);
             target = Target.of(head.target());
             if (call != null) {
                 begin(call);
@@ -135,14 +135,14 @@ final class ServerExchange {
 
     /** Begins a call of another protocol, which has its own timeout and error format. */
     private void begin(ProtocolRequest call) {
-        spoken = call;
+        protocolRequest = call;
         var endpoint = call.endpoint();
         found = new RouteTable.Found(endpoint, Map.of());
-        var left = call.leftNanos();
+        var left = call.timeoutNanos();
         if (left.isPresent()) {
-            hasEnd = true;
-            endNanos = beganNanos + left.getAsLong();
-            connection.clock().remind(endNanos);
+            hasCallerDeadline = true;
+            callerDeadlineNanos = beganNanos + left.getAsLong();
+            connection.clock().scheduleCheck(callerDeadlineNanos);
             if (headers.get(ScopeHeaders.TIMEOUT) == null) {
                 headers.set(ScopeHeaders.TIMEOUT, ScopeHeaders.timeout(left.getAsLong()));
             }
@@ -151,24 +151,24 @@ final class ServerExchange {
     }
 
     /** Begins a call that takes over the connection: all further bytes are its body. */
-    void beginAlone(ProtocolRequest call) {
+    void beginTakeover(ProtocolRequest call) {
         beganNanos = connection.clock().nanos();
-        sinceNanos = beganNanos;
-        spoken = call;
+        lastReadNanos = beganNanos;
+        protocolRequest = call;
         target = new Target("/", "");
         found = new RouteTable.Found(call.endpoint(), Map.of());
-        isLasting = true;
+        isReceivingStream = true;
         stream(Long.MAX_VALUE, false);
     }
 
     /** Whether the client reconnects when the response announces the connection's end. */
     boolean isReconnecting() {
-        return spoken == null || spoken.isReconnecting();
+        return protocolRequest == null || protocolRequest.isReconnecting();
     }
 
     /** The next {@code count} bytes of {@code in} are body, and are consumed. */
     void content(ByteBuf in, int count) {
-        sinceNanos = connection.clock().nanos();
+        lastReadNanos = connection.clock().nanos();
         try {
             body.add(in, count, state == State.RECEIVING);
         } catch (Fault refusal) {
@@ -180,24 +180,24 @@ final class ServerExchange {
     void end() {
         body.end();
         if (body.isStreamed()) {
-            endLasting();
+            stopReceivingStream();
         } else if (state == State.RECEIVING) {
-            run(body.gathered());
+            run(body.collected());
         }
     }
 
-    private void endLasting() {
-        isLasting = false;
+    private void stopReceivingStream() {
+        isReceivingStream = false;
         startDeadline();
     }
 
     private void startDeadline() {
         deadlineNanos = connection.clock().nanos() + parts.deadline().nanos(headers);
-        connection.clock().remind(deadlineNanos);
+        connection.clock().scheduleCheck(deadlineNanos);
     }
 
     /** The body is malformed: responds with the fault, or passes it to the handler. */
-    void broken(Fault fault) {
+    void bodyMalformed(Fault fault) {
         if (body.isStreamed()) {
             body.fail(fault);
         } else if (state == State.RECEIVING) {
@@ -214,8 +214,8 @@ final class ServerExchange {
     }
 
     /** Whether more of the body can be accepted now. */
-    boolean takesBody() {
-        return body.takesMore();
+    boolean acceptsBody() {
+        return body.acceptsMore();
     }
 
     boolean isHead() {
@@ -223,7 +223,7 @@ final class ServerExchange {
     }
 
     /** The client is gone and needs no response. */
-    void gone() {
+    void clientGone() {
         if (state != State.DONE) {
             state = State.DONE;
             stop(new Fault(400, "client.gone", "The client has closed the connection."));
@@ -235,17 +235,17 @@ final class ServerExchange {
      * stream of values get the reason; all others lose their connection.
      */
     void cancel() {
-        if (isLasting || outlet != null) {
+        if (isReceivingStream || bodySender != null) {
             endStream(new Fault(503, "server.stopping", "The server stops."));
         }
     }
 
     /** Enforces the time limits of the exchange, and sends heartbeats on an idle stream. */
     void check(long nowNanos) {
-        if (isLasting && body.isUnwanted()) {
-            endLasting();
+        if (isReceivingStream && body.isUnwanted()) {
+            stopReceivingStream();
         }
-        checkEnd(nowNanos);
+        checkCallerDeadline(nowNanos);
         switch (state) {
             case RECEIVING -> {
                 if (nowNanos - beganNanos > parts.limits().readNanos()) {
@@ -254,22 +254,23 @@ final class ServerExchange {
             }
             case RUNNING -> {
                 if (direct != null && direct.isSent()) {
-                    settle();
-                } else if (isLasting) {
-                    checkSilence(nowNanos);
+                    finishDirect();
+                } else if (isReceivingStream) {
+                    checkStreamIdle(nowNanos);
                 } else if (nowNanos - deadlineNanos > 0) {
-                    expire(late());
+                    expire(timeoutFault());
                 } else {
-                    connection.clock().remind(deadlineNanos);
-                    if (body.isStreamed() && takesBody()) {
+                    connection.clock().scheduleCheck(deadlineNanos);
+                    if (body.isStreamed() && acceptsBody()) {
                         checkUpload(nowNanos);
                     }
                 }
             }
             case RESPONDING -> {
-                checkSilence(nowNanos);
-                if (outlet != null) {
-                    outlet.keepAwake(nowNanos - parts.limits().idleNanos() / IDLE_SIGNS);
+                checkStreamIdle(nowNanos);
+                if (bodySender != null) {
+                    bodySender.sendHeartbeat(
+                            nowNanos - parts.limits().idleNanos() / HEARTBEATS_PER_TIMEOUT);
                 }
             }
             case DONE -> {}
@@ -277,16 +278,16 @@ final class ServerExchange {
     }
 
     /** Ends a call, also in the middle of a stream, when its caller no longer waits. */
-    private void checkEnd(long nowNanos) {
-        if (hasEnd && nowNanos - endNanos > 0) {
-            hasEnd = false;
-            endStream(late());
-        } else if (hasEnd) {
-            connection.clock().remind(endNanos);
+    private void checkCallerDeadline(long nowNanos) {
+        if (hasCallerDeadline && nowNanos - callerDeadlineNanos > 0) {
+            hasCallerDeadline = false;
+            endStream(timeoutFault());
+        } else if (hasCallerDeadline) {
+            connection.clock().scheduleCheck(callerDeadlineNanos);
         }
     }
 
-    private static Fault late() {
+    private static Fault timeoutFault() {
         return new Fault(504, "request.timeout", "The request was not done in time.");
     }
 
@@ -301,7 +302,7 @@ final class ServerExchange {
             }
             case WHOLE -> {
                 if (head.hasBody()) {
-                    body.gather(parts);
+                    body.collect(parts);
                     sendContinue();
                 }
             }
@@ -315,7 +316,7 @@ final class ServerExchange {
                 }
             }
             case ITEMS, FRAMES -> {
-                isLasting = head.hasBody();
+                isReceivingStream = head.hasBody();
                 if (head.hasBody()) {
                     stream(Long.MAX_VALUE, intake == Endpoint.Intake.ITEMS);
                 }
@@ -363,26 +364,29 @@ final class ServerExchange {
                                 headers,
                                 content,
                                 connection.remoteAddress(),
-                                spoken == null ? Request.Protocol.HTTP : Request.Protocol.OTHER);
+                                protocolRequest == null
+                                        ? Request.Protocol.HTTP
+                                        : Request.Protocol.OTHER);
         state = State.RUNNING;
         startDeadline();
         direct = body.isEnded() && body.isSmall() ? connection.direct() : null;
         var endpoint = match.endpoint();
         var run =
-                new HandlerRun(this, parts.budget(), connection, direct, endpoint.chain(), request);
+                new HandlerTask(
+                        this, parts.budget(), connection, direct, endpoint.chain(), request);
         try {
             thread = parts.threads().run(endpoint.pace(), connection.loop(), run, new End());
-        } catch (RejectedExecutionException computing) {
+        } catch (RejectedExecutionException rejected) {
             // A problem document: no thread is left to run a custom error format.
             var busy = new Fault(503, "server.busy", "Computing handlers use all threads.");
             state = State.DONE;
             stop(busy);
-            connection.sendWhole(told(problem(busy)));
+            connection.sendWhole(inProtocolFormat(problem(busy)));
         }
     }
 
     /** Called by the handler's thread when it ends: leaves the response to the loop. */
-    void leave(Response whole) {
+    void handOverResponse(Response whole) {
         response = whole;
     }
 
@@ -391,24 +395,24 @@ final class ServerExchange {
      * it notifies the loop. Called when the client has sent more or is gone, and when the server
      * stops.
      */
-    void await() {
-        if (direct != null && direct.await()) {
-            settle();
+    void finishIfSentDirectly() {
+        if (direct != null && direct.markLoopWaiting()) {
+            finishDirect();
         }
     }
 
     /** Ends the exchange whose response the handler's thread has sent by itself. */
-    private void settle() {
+    private void finishDirect() {
         if (handler == null) {
-            worked();
+            handlerEnded();
         } else {
             handler.end();
         }
     }
 
     /** Lets the loop send the response; false when the handler's thread is already sending it. */
-    private boolean takeBack() {
-        if (direct != null && !direct.takeBack()) {
+    private boolean claimResponse() {
+        if (direct != null && !direct.claim()) {
             return false;
         }
         direct = null;
@@ -420,17 +424,17 @@ final class ServerExchange {
      * so only the handler's thread may call this.
      */
     Response failed(Throwable failure) {
-        return spoken == null
-                ? identified(parts.faults().refusal(failure, target.path(), requestId))
+        return protocolRequest == null
+                ? withRequestId(parts.faults().refusal(failure, target.path(), requestId))
                 : problem(failure);
     }
 
     private Response problem(Throwable failure) {
-        return identified(parts.faults().response(failure, target.path(), requestId));
+        return withRequestId(parts.faults().response(failure, target.path(), requestId));
     }
 
-    private Response identified(Response response) {
-        return response.with(FieldNames.REQUEST_ID, requestId);
+    private Response withRequestId(Response response) {
+        return response.with(HeaderNames.REQUEST_ID, requestId);
     }
 
     /**
@@ -460,21 +464,21 @@ final class ServerExchange {
     }
 
     /** On the loop: the handler has begun to send a body. */
-    void sendHead(Response answer, long size, BodySender out) {
+    void sendHeaders(Response streamed, long size, BodySender out) {
         if (state == State.RUNNING) {
             state = State.RESPONDING;
-            outlet = out;
+            bodySender = out;
             out.begin();
-            connection.sendHead(answer, size);
-            out.sendGathered();
+            connection.sendHeaders(streamed, size);
+            out.sendBuffered();
         } else {
-            out.breakOff();
+            out.abort();
         }
     }
 
     /** On the loop: the body is complete. */
     void sendEnd() {
-        var sent = outlet;
+        var sent = bodySender;
         if (state == State.RESPONDING && sent != null) {
             finish();
             connection.sendEnd(sent.trailers());
@@ -485,7 +489,7 @@ final class ServerExchange {
      * On the loop: sending the body has failed. Does nothing if the response had ended before,
      * which makes the handler fail, too.
      */
-    void cut(Throwable failure) {
+    void abortResponse(Throwable failure) {
         if (state == State.RESPONDING) {
             finish();
             LOG.log(
@@ -502,13 +506,13 @@ final class ServerExchange {
 
     private void finish() {
         state = State.DONE;
-        if (outlet != null) {
-            outlet.end();
+        if (bodySender != null) {
+            bodySender.end();
         }
     }
 
     /** On the loop, when the handler's thread has ended. */
-    private void worked() {
+    private void handlerEnded() {
         thread = null;
         body.release();
         if (state == State.RUNNING && direct != null && direct.isSent()) {
@@ -537,8 +541,8 @@ final class ServerExchange {
     /** Refuses a response when there is no memory to keep it for a slow client. */
     private void send(Response whole) {
         var bytes = whole.body() instanceof Body.Bytes body ? body.content().length : 0;
-        if (connection.takeMemory(bytes)) {
-            connection.sendWhole(told(whole));
+        if (connection.reserveMemory(bytes)) {
+            connection.sendWhole(inProtocolFormat(whole));
         } else {
             sendRefusal(MemoryBudget.exhausted());
         }
@@ -546,7 +550,7 @@ final class ServerExchange {
 
     /** Responds with a fault, if the handler has not responded yet. */
     private void expire(Fault reason) {
-        if (!takeBack()) {
+        if (!claimResponse()) {
             return;
         }
         state = State.DONE;
@@ -555,28 +559,28 @@ final class ServerExchange {
     }
 
     private void sendRefusal(Fault reason) {
-        if (spoken == null) {
+        if (protocolRequest == null) {
             parts.faults()
                     .refuse(
                             reason,
                             target.path(),
                             requestId,
                             connection.loop(),
-                            response -> run(() -> connection.sendWhole(identified(response))));
+                            response -> run(() -> connection.sendWhole(withRequestId(response))));
         } else {
-            connection.sendWhole(told(problem(reason)));
+            connection.sendWhole(inProtocolFormat(problem(reason)));
         }
     }
 
     /** Converts an error response to the format of the call's protocol, if it has one. */
-    private Response told(Response response) {
-        return spoken != null
+    private Response inProtocolFormat(Response response) {
+        return protocolRequest != null
                         && response.status() >= 300
                         && response.headers()
-                                .first(FieldNames.CONTENT_TYPE)
+                                .first(HeaderNames.CONTENT_TYPE)
                                 .filter(ProblemDocument.TYPE::equals)
                                 .isPresent()
-                ? spoken.refused(response)
+                ? protocolRequest.refused(response)
                 : response;
     }
 
@@ -584,14 +588,14 @@ final class ServerExchange {
      * Ends a stream of values when neither side has sent anything for too long, because the client
      * may be gone for good.
      */
-    private void checkSilence(long nowNanos) {
-        var isWatched = spoken != null && spoken.isWatching();
-        if (isWatched || !body.isStreamed() || !isLasting || !takesBody()) {
+    private void checkStreamIdle(long nowNanos) {
+        var isWatched = protocolRequest != null && protocolRequest.detectsDisconnect();
+        if (isWatched || !body.isStreamed() || !isReceivingStream || !acceptsBody()) {
             return;
         }
-        var silentNanos = nowNanos - sinceNanos;
-        if (outlet != null) {
-            silentNanos = Math.min(silentNanos, nowNanos - outlet.lastNanos());
+        var silentNanos = nowNanos - lastReadNanos;
+        if (bodySender != null) {
+            silentNanos = Math.min(silentNanos, nowNanos - bodySender.lastWriteNanos());
         }
         if (silentNanos > parts.limits().uploadNanos()) {
             endStream(new Fault(408, "body.timeout", "Nothing was sent for too long."));
@@ -602,20 +606,20 @@ final class ServerExchange {
     private void endStream(Fault reason) {
         if (state == State.RUNNING) {
             expire(reason);
-        } else if (state == State.RESPONDING && outlet != null) {
+        } else if (state == State.RESPONDING && bodySender != null) {
             state = State.DONE;
             // Fetched before stop(), which makes the stream fail: a failed stream has no reason to
             // add.
-            var last = lastWord(outlet, reason);
+            var last = errorEnding(bodySender, reason);
             stop(reason);
             sendLast(last);
         }
     }
 
-    private Reply.@Nullable End lastWord(BodySender out, Fault reason) {
-        var told = parts.faults().response(reason, target.path(), requestId);
-        var problem = told.body() instanceof Body.Bytes bytes ? bytes.content() : NONE;
-        return out.lastWord(reason, problem);
+    private Reply.@Nullable End errorEnding(BodySender out, Fault reason) {
+        var errorResponse = parts.faults().response(reason, target.path(), requestId);
+        var problem = errorResponse.body() instanceof Body.Bytes bytes ? bytes.content() : NONE;
+        return out.errorEnding(reason, problem);
     }
 
     private void sendLast(Reply.@Nullable End last) {
@@ -630,16 +634,16 @@ final class ServerExchange {
     }
 
     private void checkUpload(long nowNanos) {
-        if (nowNanos - sinceNanos > parts.limits().readNanos()) {
+        if (nowNanos - lastReadNanos > parts.limits().readNanos()) {
             body.fail(new Fault(408, "body.timeout", "The body did not arrive in time."));
         }
     }
 
     private void stop(Fault reason) {
-        await();
+        finishIfSentDirectly();
         body.fail(reason);
-        if (outlet != null) {
-            outlet.breakOff();
+        if (bodySender != null) {
+            bodySender.abort();
         }
         if (thread != null) {
             thread.interrupt();
@@ -653,16 +657,16 @@ final class ServerExchange {
 
         @Override
         public void run() {
-            ServerExchange.this.run(ServerExchange.this::worked);
+            ServerExchange.this.run(ServerExchange.this::handlerEnded);
         }
 
         @Override
-        public void of(RunningHandler running) {
+        public void beforeStart(RunningHandler running) {
             handler = running;
         }
 
         @Override
-        public boolean isUrgent() {
+        public boolean shouldWakeLoop() {
             var sender = direct;
             return sender == null || !sender.isSent() || sender.isLoopNeeded();
         }

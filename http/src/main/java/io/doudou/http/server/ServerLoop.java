@@ -48,31 +48,31 @@ final class ServerLoop {
 
     private static final Logger LOG = System.getLogger(ServerLoop.class.getName());
 
-    private static final Duration ROUND_MIN = Duration.ofMillis(10);
-    private static final Duration ROUND_MAX = Duration.ofMillis(500);
-    private static final int ROUNDS_PER_LIMIT = 10;
+    private static final Duration SWEEP_INTERVAL_MIN = Duration.ofMillis(10);
+    private static final Duration SWEEP_INTERVAL_MAX = Duration.ofMillis(500);
+    private static final int SWEEPS_PER_TIMEOUT = 10;
 
     /** The shortest idle timeout, which applies near the connection limit. */
     private static final long IDLE_MIN_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** The number of different lifetimes among connections that were opened together. */
-    private static final int AGES = 16;
+    private static final int LIFETIME_STEPS = 16;
 
     /** How long a check is delayed, to serve other deadlines that end soon, too. */
-    private static final long REMINDER_DELAY_NANOS = Duration.ofMillis(2).toNanos();
+    private static final long CHECK_DELAY_NANOS = Duration.ofMillis(2).toNanos();
 
     private final EventLoop loop;
     private final LoopClock clock;
     private final Http1Encoder encoder;
-    private final PieceBuffer pieces = new PieceBuffer();
+    private final ChunkBuffer chunkBuffer = new ChunkBuffer();
     private final Set<Member> members = new HashSet<>();
     private final int membersMax;
-    private final long roundNanos;
-    private final Future<?> rounds;
+    private final long sweepIntervalNanos;
+    private final Future<?> sweepTask;
     private long nextCheckNanos;
     private int running;
-    private @Nullable Runnable whenQuiet;
-    private boolean quietTold;
+    private @Nullable Runnable onDrained;
+    private boolean isDrainReported;
     private boolean retiring;
     private volatile boolean isStopping;
     private int opened;
@@ -84,14 +84,16 @@ final class ServerLoop {
     ServerLoop(EventLoop loop, Ticker ticker, Duration shortest, int membersMax) {
         this.loop = loop;
         this.membersMax = membersMax;
-        this.clock = new LoopClock(ticker, this::remind);
+        this.clock = new LoopClock(ticker, this::scheduleCheck);
         this.encoder = new Http1Encoder(clock);
         // Not Duration.dividedBy: it loads BigDecimal, which costs a start some milliseconds.
-        var nanos = shortest.toNanos() / ROUNDS_PER_LIMIT;
-        this.roundNanos = Math.clamp(nanos, ROUND_MIN.toNanos(), ROUND_MAX.toNanos());
-        this.nextCheckNanos = clock.nanos() + roundNanos;
-        this.rounds =
-                loop.scheduleAtFixedRate(this::sweep, roundNanos, roundNanos, TimeUnit.NANOSECONDS);
+        var nanos = shortest.toNanos() / SWEEPS_PER_TIMEOUT;
+        this.sweepIntervalNanos =
+                Math.clamp(nanos, SWEEP_INTERVAL_MIN.toNanos(), SWEEP_INTERVAL_MAX.toNanos());
+        this.nextCheckNanos = clock.nanos() + sweepIntervalNanos;
+        this.sweepTask =
+                loop.scheduleAtFixedRate(
+                        this::sweep, sweepIntervalNanos, sweepIntervalNanos, TimeUnit.NANOSECONDS);
     }
 
     LoopClock clock() {
@@ -102,8 +104,8 @@ final class ServerLoop {
         return encoder;
     }
 
-    PieceBuffer pieces() {
-        return pieces;
+    ChunkBuffer chunkBuffer() {
+        return chunkBuffer;
     }
 
     boolean isFull() {
@@ -118,8 +120,8 @@ final class ServerLoop {
      * @param max the timeout while there is enough of both
      */
     long idleNanos(long max, MemoryBudget budget) {
-        var places = (double) (membersMax - members.size()) / membersMax;
-        var free = 2 * Math.min(places, budget.free());
+        var freeSlots = (double) (membersMax - members.size()) / membersMax;
+        var free = 2 * Math.min(freeSlots, budget.free());
         return free >= 1 ? max : Math.min(max, Math.max(IDLE_MIN_NANOS, (long) (free * max)));
     }
 
@@ -127,9 +129,9 @@ final class ServerLoop {
      * The lifetime of the next connection: {@code max} minus up to a fifth, so that connections
      * that were opened together do not all end together.
      */
-    long ageNanos(long max) {
+    long nextMaxAgeNanos(long max) {
         opened++;
-        return max - max / 5 / AGES * (opened % AGES);
+        return max - max / 5 / LIFETIME_STEPS * (opened % LIFETIME_STEPS);
     }
 
     void add(Member member) {
@@ -148,7 +150,7 @@ final class ServerLoop {
     /** An exchange has ended. */
     void ended() {
         running--;
-        tellWhenQuiet();
+        notifyIfDrained();
     }
 
     /** Whether each response closes its connection, because the server stops. */
@@ -158,11 +160,11 @@ final class ServerLoop {
 
     /** Whether no further connection is accepted. */
     boolean isDraining() {
-        return whenQuiet != null;
+        return onDrained != null;
     }
 
     /** Called by any thread, before {@link #retire} and {@link #drain}. */
-    void stopSoon() {
+    void markStopping() {
         isStopping = true;
     }
 
@@ -177,32 +179,34 @@ final class ServerLoop {
         List.copyOf(members).forEach(Member::retire);
     }
 
-    /** Closes each connection as soon as it is idle; calls {@code quiet} when no request runs. */
-    void drain(Runnable quiet) {
-        whenQuiet = quiet;
+    /**
+     * Closes each connection as soon as it is idle; calls {@code callback} when no request runs.
+     */
+    void drain(Runnable callback) {
+        onDrained = callback;
         List.copyOf(members).forEach(Member::drain);
         retiring = true;
-        tellWhenQuiet();
+        notifyIfDrained();
     }
 
     void close() {
-        rounds.cancel(false);
+        sweepTask.cancel(false);
         List.copyOf(members).forEach(Member::cancel);
         List.copyOf(members).forEach(Member::close);
-        pieces.close();
+        chunkBuffer.close();
     }
 
-    private void tellWhenQuiet() {
-        if (running == 0 && whenQuiet != null && !quietTold) {
-            quietTold = true;
-            whenQuiet.run();
+    private void notifyIfDrained() {
+        if (running == 0 && onDrained != null && !isDrainReported) {
+            isDrainReported = true;
+            onDrained.run();
         }
     }
 
     private void sweep() {
         clock.tick();
         var now = clock.nanos();
-        nextCheckNanos = now + roundNanos;
+        nextCheckNanos = now + sweepIntervalNanos;
         List.copyOf(members).forEach(member -> check(member, now));
     }
 
@@ -218,10 +222,10 @@ final class ServerLoop {
 
     /** Schedules a check, unless an earlier one is scheduled, which leads to the next. */
     @SuppressWarnings("FutureReturnValueIgnored") // A closed loop has no connections.
-    private void remind(long nanos) {
+    private void scheduleCheck(long nanos) {
         if (nanos - nextCheckNanos < 0) {
             nextCheckNanos = nanos;
-            var delay = Math.max(0, nanos - clock.nanos()) + REMINDER_DELAY_NANOS;
+            var delay = Math.max(0, nanos - clock.nanos()) + CHECK_DELAY_NANOS;
             loop.schedule(this::sweep, delay, TimeUnit.NANOSECONDS);
         }
     }

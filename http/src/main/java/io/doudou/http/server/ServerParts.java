@@ -65,7 +65,7 @@ public record ServerParts(
         var ids = new RequestIds(new Random().nextLong());
         var faults =
                 new FaultResponses(settings.get(HttpOptions.CANCELLED_STATUS), around.admission())
-                        .in(around.errors().usual());
+                        .withErrorForm(around.errors().fallback());
         var threads = new HandlerThreads(settings.get(HandlerThreads.THREADS), ticker);
         var budget = budget(settings, ticker);
         var log = new AccessLog(ticker, around.admission().keysIn("query"));
@@ -113,8 +113,8 @@ public record ServerParts(
                 settings.get(HttpOptions.UPLOAD_BYTES_MAX));
     }
 
-    private static long age(Duration chosen) {
-        return chosen.isZero() ? Long.MAX_VALUE : chosen.toNanos();
+    private static long age(Duration configured) {
+        return configured.isZero() ? Long.MAX_VALUE : configured.toNanos();
     }
 
     /**
@@ -122,13 +122,15 @@ public record ServerParts(
      * size, it is half of the smaller of the two.
      */
     private static MemoryBudget budget(Settings settings, Ticker ticker) {
-        var chosen = settings.get(HttpOptions.MEMORY_BYTES_MAX);
+        var configured = settings.get(HttpOptions.MEMORY_BYTES_MAX);
         var available =
                 Math.min(
                         Runtime.getRuntime().maxMemory(),
                         PlatformDependent.estimateMaxDirectMemory());
         return new MemoryBudget(
-                HttpOptions.MEMORY_BYTES_MAX.key(), chosen > 0 ? chosen : available / 2, ticker);
+                HttpOptions.MEMORY_BYTES_MAX.key(),
+                configured > 0 ? configured : available / 2,
+                ticker);
     }
 
     private static boolean takesFiles(Route route) {

@@ -49,11 +49,11 @@ record TakenConnection(Http1Connection connection, Http1Output output)
     }
 
     @Override
-    public void sendHead(Response response, long bytes) {}
+    public void sendHeaders(Response response, long bytes) {}
 
     @Override
     public void sendContent(byte[] bytes, int count, IntConsumer sent) {
-        output.content(bytes, count, sent);
+        output.writeContent(bytes, count, sent);
     }
 
     @Override
@@ -68,7 +68,7 @@ record TakenConnection(Http1Connection connection, Http1Output output)
 
     @Override
     public void sendEnd() {
-        connection.endTaken();
+        connection.endTakeover();
     }
 
     @Override

@@ -45,12 +45,12 @@ final class Tls {
                         SelectedListenerFailureBehavior.ACCEPT,
                         ApplicationProtocolNames.HTTP_2,
                         ApplicationProtocolNames.HTTP_1_1);
-        var secret = PemFiles.key(Path.of(key));
+        var privateKey = PemFiles.key(Path.of(key));
         var chain = PemFiles.certificates(Path.of(certificate));
-        if (chain.length == 0 || !PemFiles.belong(secret, chain[0].getPublicKey())) {
+        if (chain.length == 0 || !PemFiles.isKeyPair(privateKey, chain[0].getPublicKey())) {
             throw new InvalidKeyException("the key is not that of the first certificate");
         }
-        var builder = SslContextBuilder.forServer(secret, chain);
+        var builder = SslContextBuilder.forServer(privateKey, chain);
         if (!clientTrust.isEmpty()) {
             builder.trustManager(PemFiles.certificates(Path.of(clientTrust)))
                     .clientAuth(ClientAuth.OPTIONAL);
@@ -63,15 +63,15 @@ final class Tls {
 
     /** Adds the handlers of a connection when the handshake has negotiated its protocol. */
     @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
-    static final class Choice extends ApplicationProtocolNegotiationHandler {
+    static final class ProtocolNegotiator extends ApplicationProtocolNegotiationHandler {
 
         private final Supplier<ServerParts> parts;
-        private final ServerLoop home;
+        private final ServerLoop serverLoop;
 
-        Choice(Supplier<ServerParts> parts, ServerLoop home) {
+        ProtocolNegotiator(Supplier<ServerParts> parts, ServerLoop serverLoop) {
             super(ApplicationProtocolNames.HTTP_1_1);
             this.parts = parts;
-            this.home = home;
+            this.serverLoop = serverLoop;
         }
 
         @Override
@@ -86,9 +86,9 @@ final class Tls {
 
         private void serve(Channel channel, String protocol) {
             if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
-                Http2Guard.install(parts, home, channel);
+                Http2Lifecycle.install(parts, serverLoop, channel);
             } else {
-                channel.pipeline().addLast(new Http1Connection(parts, home, channel));
+                channel.pipeline().addLast(new Http1Connection(parts, serverLoop, channel));
             }
         }
 

@@ -23,7 +23,7 @@ final class WatchedCertificate {
     private static final Logger LOG = System.getLogger(WatchedCertificate.class.getName());
 
     /** Files are replaced one by one, so a mismatch is reported only when it is seen twice. */
-    private static final int SEEN_BEFORE_TOLD = 2;
+    private static final int FAILURES_BEFORE_WARNING = 2;
 
     private final String certificate;
     private final String key;
@@ -31,16 +31,16 @@ final class WatchedCertificate {
     private volatile SslContext context;
 
     // Guarded by this: the contents of the files as last loaded, and as last rejected.
-    private List<String> used;
-    private List<String> wrong = List.of();
-    private int seenWrong;
+    private List<String> loaded;
+    private List<String> rejected = List.of();
+    private int failures;
 
     private WatchedCertificate(String certificate, String key, String clientTrust)
             throws Exception {
         this.clientTrust = clientTrust;
         this.certificate = certificate;
         this.key = key;
-        this.used = content();
+        this.loaded = content();
         this.context = Tls.context(certificate, key, clientTrust);
     }
 
@@ -58,12 +58,12 @@ final class WatchedCertificate {
         }
         try {
             return Optional.of(new WatchedCertificate(certificate, key, trust));
-        } catch (Exception wrong) {
-            throw new IllegalArgumentException(problem(certificate, key, trust, wrong), wrong);
+        } catch (Exception failure) {
+            throw new IllegalArgumentException(problem(certificate, key, trust, failure), failure);
         }
     }
 
-    private static String problem(String certificate, String key, String trust, Exception wrong) {
+    private static String problem(String certificate, String key, String trust, Exception failure) {
         var third = ", and " + HttpOptions.TLS_CLIENT_TRUST.key() + " must hold PEM certificates";
         return "%s is \"%s\" and %s is \"%s\", but both must be PEM files that belong together%s: %s"
                 .formatted(
@@ -72,7 +72,7 @@ final class WatchedCertificate {
                         HttpOptions.TLS_KEY.key(),
                         key,
                         trust.isEmpty() ? "" : third,
-                        wrong.getMessage());
+                        failure.getMessage());
     }
 
     /** The TLS context for the next connection. */
@@ -82,18 +82,18 @@ final class WatchedCertificate {
 
     /** Reloads the files if they were replaced. Blocks. */
     synchronized void refresh() {
-        var now = content();
-        if (now.equals(used)) {
+        var current = content();
+        if (current.equals(loaded)) {
             return;
         }
         try {
             context = Tls.context(certificate, key, clientTrust);
-            used = now;
+            loaded = current;
             LOG.log(Level.INFO, "the TLS certificate or client trust was replaced: " + certificate);
         } catch (Exception unusable) {
-            seenWrong = now.equals(wrong) ? seenWrong + 1 : 1;
-            wrong = now;
-            if (seenWrong == SEEN_BEFORE_TOLD) {
+            failures = current.equals(rejected) ? failures + 1 : 1;
+            rejected = current;
+            if (failures == FAILURES_BEFORE_WARNING) {
                 var reason = problem(certificate, key, clientTrust, unusable);
                 LOG.log(Level.WARNING, "the previous TLS certificate stays in use; " + reason);
             }

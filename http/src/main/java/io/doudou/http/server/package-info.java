@@ -3,7 +3,7 @@
  * the responses.
  *
  * <p>Nearly everything is confined to the event loop of its connection; handlers run elsewhere and
- * return their responses, or send small ones themselves ({@code DirectResponse}). Sees {@code
+ * return their responses, or send small ones themselves ({@code DirectResponse}). Uses {@code
  * http}, {@code http.dispatch}, {@code http.filter}, {@code http.form}, {@code http.inbound},
  * {@code http.items}, {@code http.loop}, {@code http.memory}, {@code http.protocol}, {@code
  * http.text} and {@code http.wire}. Begin with {@link io.doudou.http.server.HttpServer}, then

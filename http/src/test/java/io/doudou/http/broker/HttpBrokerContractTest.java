@@ -11,18 +11,18 @@ import java.io.IOException;
 class HttpBrokerContractTest extends BrokerContract {
 
     private final Registry registry = Registry.inMemory();
-    private BrokerEnd subscribing;
-    private BrokerEnd publishing;
+    private HttpBrokerProcess subscribing;
+    private HttpBrokerProcess publishing;
 
     @Override
     protected Broker open() throws IOException {
-        subscribing = new BrokerEnd(registry);
+        subscribing = new HttpBrokerProcess(registry);
         return subscribing;
     }
 
     @Override
     protected Broker publisher(Broker opened) throws IOException {
-        publishing = new BrokerEnd(registry);
+        publishing = new HttpBrokerProcess(registry);
         return publishing;
     }
 
@@ -34,9 +34,9 @@ class HttpBrokerContractTest extends BrokerContract {
     /** The registry reports a subscription with a short delay. */
     @Override
     protected void subscribed(String topic) {
-        var own = subscribing.broker.own(topic);
-        for (var each : new BrokerEnd[] {publishing, subscribing}) {
-            eventually(() -> each.broker.known(topic).containsAll(own));
+        var own = subscribing.broker.localSubscriptions(topic);
+        for (var each : new HttpBrokerProcess[] {publishing, subscribing}) {
+            eventually(() -> each.broker.registeredSubscriptions(topic).containsAll(own));
         }
     }
 }

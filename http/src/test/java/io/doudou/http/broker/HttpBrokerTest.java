@@ -51,13 +51,13 @@ class HttpBrokerTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final LinkedBlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();
-    private BrokerEnd here;
-    private BrokerEnd there;
+    private HttpBrokerProcess here;
+    private HttpBrokerProcess there;
 
     @BeforeEach
     void open() throws IOException {
-        here = new BrokerEnd(registry);
-        there = new BrokerEnd(registry);
+        here = new HttpBrokerProcess(registry);
+        there = new HttpBrokerProcess(registry);
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ class HttpBrokerTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSubscriptionIsAnnouncedInEachFormWithWhatItsPublishersLookFor(Form form) {
+    void aSubscriptionIsRegisteredInEachWireFormat(Form form) {
         here.subscribe("orders", received::add, Terms.alone());
         here.subscribe("orders", received::add, Terms.queue("billing"));
         var versions = registry.lookup(form.service("orders"));
@@ -99,11 +99,11 @@ class HttpBrokerTest {
         registry.close();
         assertThatThrownBy(() -> here.subscribe("orders", received::add, Terms.alone()))
                 .isInstanceOf(IllegalStateException.class);
-        assertThat(here.broker.own("orders")).isEmpty();
+        assertThat(here.broker.localSubscriptions("orders")).isEmpty();
     }
 
     @Test
-    void aSubscriptionThatEndedIsInNoForm() {
+    void aClosedSubscriptionIsDeregisteredInEachWireFormat() {
         var subscription = here.subscribe("orders", received::add, Terms.alone());
         subscription.close();
         for (var form : Form.values()) {
@@ -115,10 +115,10 @@ class HttpBrokerTest {
     @EnumSource
     void aPostInEachFormReachesTheReceiver(Form form) throws Exception {
         here.subscribe("orders", received::add, Terms.alone());
-        var id = here.broker.own("orders").iterator().next();
-        var answer = post(form.path() + "?id=" + id, form.body("orders", MESSAGE));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).isEmpty();
+        var id = here.broker.localSubscriptions("orders").iterator().next();
+        var response = post(form.path() + "?id=" + id, form.body("orders", MESSAGE));
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEmpty();
         var message = received.take().message();
         assertThat(message.text()).isEqualTo("7");
         assertThat(message.header()).containsOnlyKeys("X-Color");
@@ -135,9 +135,9 @@ class HttpBrokerTest {
             })
     void aFailedDeliveryGetsAnErrorInTheFormatOfGoMicro(
             String target, String body, int status, String detail) throws Exception {
-        var answer = post(target, body.getBytes(UTF_8));
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.body())
+        var response = post(target, body.getBytes(UTF_8));
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.body())
                 .startsWith("{\"id\":\"go.micro.broker\",\"code\":" + status + ",\"detail\":\"")
                 .contains(detail);
     }
@@ -150,14 +150,14 @@ class HttpBrokerTest {
                     throw new IllegalStateException("no");
                 },
                 Terms.alone().attempts(1));
-        var id = here.broker.own("orders").iterator().next();
-        var answer = post("/_sub?id=" + id, Form.FIRST.body("orders", MESSAGE));
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("dead letter");
+        var id = here.broker.localSubscriptions("orders").iterator().next();
+        var response = post("/_sub?id=" + id, Form.FIRST.body("orders", MESSAGE));
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("dead letter");
     }
 
     @Test
-    void aMessageThatAProcessDiesWithGoesToAnotherMemberOfItsQueue() throws Exception {
+    void aMessageGoesToAnotherQueueMemberWhenItsReceiverDies() throws Exception {
         var dying = new CountDownLatch(1);
         var terms = Terms.queue("billing").drain(Duration.ZERO);
         there.subscribe(
@@ -179,8 +179,8 @@ class HttpBrokerTest {
 
     @Test
     void aDeadSubscriberBlocksNoPublisher() throws Exception {
-        try (var nobody = new RefusingPort()) {
-            announce("gone", "ff.http.broadcast", nobody.address());
+        try (var refusing = new RefusingPort()) {
+            announce("gone", "ff.http.broadcast", refusing.address());
             here.subscribe("orders", received::add, Terms.alone());
             awaitKnown(here, here);
             here.publish("orders", MESSAGE);
@@ -190,8 +190,8 @@ class HttpBrokerTest {
 
     @Test
     void aQueueOfWhichNoMemberCanBeReachedIsAFailure() throws Exception {
-        try (var nobody = new RefusingPort()) {
-            announce("gone", "billing", nobody.address());
+        try (var refusing = new RefusingPort()) {
+            announce("gone", "billing", refusing.address());
             assertThatThrownBy(() -> here.publish("orders", MESSAGE))
                     .isInstanceOf(Unreachable.class);
         }
@@ -203,7 +203,7 @@ class HttpBrokerTest {
         awaitKnown(here, there);
         here.publish("orders", MESSAGE);
         billing.close();
-        eventually(() -> here.broker.known("orders").isEmpty());
+        eventually(() -> here.broker.registeredSubscriptions("orders").isEmpty());
         here.publish("orders", Message.of("8"));
         here.publish("orders", Message.of("9"));
         there.subscribe("orders", received::add, Terms.queue("billing"));
@@ -214,11 +214,11 @@ class HttpBrokerTest {
 
     @Test
     void messagesForADeadProcessGoToTheNextMemberOfItsQueue() throws Exception {
-        var asked = new CountDownLatch(1);
-        try (var suspended = RawNode.silent(asked)) {
+        var requested = new CountDownLatch(1);
+        try (var suspended = RawNode.silent(requested)) {
             announce("suspended", "billing", suspended.address());
             var publishing = Thread.ofVirtual().start(() -> here.publish("orders", MESSAGE));
-            asked.await();
+            requested.await();
             announce("suspended", "billing", suspended.address(), "dead");
             publishing.join();
             there.subscribe("orders", received::add, Terms.queue("billing"));
@@ -227,7 +227,7 @@ class HttpBrokerTest {
     }
 
     @Test
-    void aSubscriberThatIsBusyIsAskedAgain() throws Exception {
+    void aBusySubscriberIsRetried() throws Exception {
         try (var node =
                 responding("503 Service Unavailable", "503 Service Unavailable", "200 OK")) {
             announce("slow", "ff.http.broadcast", node.address());
@@ -254,20 +254,20 @@ class HttpBrokerTest {
                 line -> {
                     for (var status : statuses) {
                         requests.add(line.request().requestLine());
-                        line.say("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
+                        line.send("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
                     }
                 });
     }
 
     @Test
-    void aSubscriberThatBreaksOffBeforeItAcknowledgesIsAskedAgain() throws Exception {
+    void aSubscriberThatDisconnectsBeforeItsAckIsRetried() throws Exception {
         var done = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
         try (var node =
                 new RawNode(
                         line -> {
                             requests.add(line.request().requestLine());
                             if (requests.size() > 2) {
-                                line.say(done);
+                                line.send(done);
                             }
                         })) {
             announce("dying", "ff.http.broadcast", node.address());
@@ -306,9 +306,9 @@ class HttpBrokerTest {
                 new Service("micro.http.broker", version, Map.of(), List.of(), List.of(node)));
     }
 
-    private static void awaitKnown(BrokerEnd publishing, BrokerEnd subscribing) {
-        var own = subscribing.broker.own("orders");
-        eventually(() -> publishing.broker.known("orders").containsAll(own));
+    private static void awaitKnown(HttpBrokerProcess publishing, HttpBrokerProcess subscribing) {
+        var own = subscribing.broker.localSubscriptions("orders");
+        eventually(() -> publishing.broker.registeredSubscriptions("orders").containsAll(own));
     }
 
     private HttpResponse<String> post(String target, byte[] body) throws Exception {

@@ -29,7 +29,7 @@ class BusyLoopsTest extends RegisteredNodesTest {
         join("here");
         keepBusy(CONNECT_TIMEOUT.multipliedBy(10));
 
-        assertThat(ask("GET")).isEqualTo("here");
+        assertThat(call("GET")).isEqualTo("here");
     }
 
     /** Returns when all loops have begun to compute. */

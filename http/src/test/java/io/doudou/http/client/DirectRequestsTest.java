@@ -1,7 +1,7 @@
 package io.doudou.http.client;
 
 import static io.doudou.http.client.NodeClients.body;
-import static io.doudou.http.client.NodeClients.later;
+import static io.doudou.http.client.NodeClients.longLimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +33,7 @@ class DirectRequestsTest extends RawNodeTest {
 
     @Test
     void aSmallRequestIsSentWhileTheEventLoopsAreBusy() throws Exception {
-        start(RawNode.saying(RawNode.ok("read"), request -> received.add(request.text())));
+        start(RawNode.responding(RawNode.ok("read"), request -> received.add(request.text())));
         post("opens the connection");
         received.clear();
         var resume = new Semaphore(0);
@@ -55,7 +55,9 @@ class DirectRequestsTest extends RawNodeTest {
     @Test
     void requestsStayWholeAndInOrderWhenTheSendBufferIsFull() throws Exception {
         var mayRespond = new Semaphore(0);
-        start(new RawNode(smallBuffer(), line -> respondBeforeReading(line, mayRespond)));
+        start(
+                new RawNode(
+                        smallBuffer(), connection -> respondBeforeReading(connection, mayRespond)));
 
         for (int i = 0; i < UNREAD; i++) {
             var call = posting(numbered(i));
@@ -76,13 +78,14 @@ class DirectRequestsTest extends RawNodeTest {
         return server;
     }
 
-    private void respondBeforeReading(RawNode.Line line, Semaphore mayRespond) throws IOException {
+    private void respondBeforeReading(RawNode.RawConnection connection, Semaphore mayRespond)
+            throws IOException {
         for (int i = 0; i < UNREAD; i++) {
             mayRespond.acquireUninterruptibly();
-            line.say(RawNode.ok("early"));
+            connection.send(RawNode.ok("early"));
         }
         for (int i = 0; i < UNREAD; i++) {
-            received.add(line.request().text());
+            received.add(connection.request().text());
         }
     }
 
@@ -108,6 +111,6 @@ class DirectRequestsTest extends RawNodeTest {
 
     private String post(String text) {
         var call = Call.of("Note", "POST", "/note").content("text/plain", text);
-        return body(client.send(call.outgoing(), later(), Shape.WHOLE));
+        return body(client.send(call.outgoing(), longLimit(), Shape.WHOLE));
     }
 }

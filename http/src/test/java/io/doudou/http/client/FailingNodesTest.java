@@ -25,8 +25,8 @@ class FailingNodesTest extends RegisteredNodesTest {
 
     private static final int FAILURES_MAX = 5;
 
-    private final Semaphore asked = new Semaphore(0);
-    private final Semaphore answers = new Semaphore(0);
+    private final Semaphore requested = new Semaphore(0);
+    private final Semaphore mayRespond = new Semaphore(0);
 
     FailingNodesTest() {
         super(
@@ -38,25 +38,25 @@ class FailingNodesTest extends RegisteredNodesTest {
     /** A node on which {@code /broken} fails, and {@code /slow} waits for the test. */
     @Override
     void join(String name) throws IOException {
-        join(name, new RawNode(line -> serve(name, line)));
+        join(name, new RawNode(connection -> serve(name, connection)));
     }
 
-    private void serve(String name, RawNode.Line line) throws Exception {
-        for (var heard = line.request(); heard != null; heard = line.request()) {
-            if (heard.requestLine().contains("/slow")) {
-                asked.release();
-                answers.acquire();
+    private void serve(String name, RawNode.RawConnection connection) throws Exception {
+        for (var request = connection.request(); request != null; request = connection.request()) {
+            if (request.requestLine().contains("/slow")) {
+                requested.release();
+                mayRespond.acquire();
             }
-            line.say(
-                    heard.requestLine().contains("/broken")
-                            ? RawNode.answer("500 Broken", "application/json", "{}")
+            connection.send(
+                    request.requestLine().contains("/broken")
+                            ? RawNode.response("500 Broken", "application/json", "{}")
                             : RawNode.ok(name));
         }
     }
 
     private void fail(int times) {
         for (int i = 0; i < times; i++) {
-            assertThatThrownBy(() -> ask("GET", "/broken")).isInstanceOf(Fault.class);
+            assertThatThrownBy(() -> call("GET", "/broken")).isInstanceOf(Fault.class);
         }
     }
 
@@ -67,7 +67,7 @@ class FailingNodesTest extends RegisteredNodesTest {
         join("c");
         fail(3 * FAILURES_MAX);
         var calls = slowCalls(3);
-        answers.release(3);
+        mayRespond.release(3);
         assertThat(List.of(calls.get(0).get(), calls.get(1).get(), calls.get(2).get()))
                 .containsExactlyInAnyOrder("a", "b", "c");
     }
@@ -77,9 +77,9 @@ class FailingNodesTest extends RegisteredNodesTest {
         join("a");
         join("b");
         fail(2 * FAILURES_MAX);
-        var first = ask("GET");
+        var first = call("GET");
         for (int i = 0; i < 10; i++) {
-            assertThat(ask("GET")).isEqualTo(first);
+            assertThat(call("GET")).isEqualTo(first);
         }
     }
 
@@ -87,25 +87,25 @@ class FailingNodesTest extends RegisteredNodesTest {
     void fewCallsMayBypassAnOpenBreakerAndFurtherCallsFailAtOnce() throws Exception {
         join("a");
         fail(FAILURES_MAX);
-        var calls = slowCalls(Breaker.ANYWAY_MAX);
-        assertThatThrownBy(() -> ask("GET"))
+        var calls = slowCalls(Breaker.BYPASS_CALLS_MAX);
+        assertThatThrownBy(() -> call("GET"))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("all nodes of usersvc have failed repeatedly")
-                .hasMessageContaining(Breaker.ANYWAY_MAX + " calls");
+                .hasMessageContaining(Breaker.BYPASS_CALLS_MAX + " calls");
 
-        answers.release(calls.size());
+        mayRespond.release(calls.size());
         for (var call : calls) {
             assertThat(call.get()).isEqualTo("a");
         }
-        assertThat(ask("GET")).isEqualTo("a");
+        assertThat(call("GET")).isEqualTo("a");
     }
 
     private List<Future<String>> slowCalls(int count) throws InterruptedException {
         var calls = new ArrayList<Future<String>>();
         for (int i = 0; i < count; i++) {
-            calls.add(threads.submit(() -> ask("GET", "/slow")));
+            calls.add(threads.submit(() -> call("GET", "/slow")));
         }
-        asked.acquire(count);
+        requested.acquire(count);
         return calls;
     }
 }

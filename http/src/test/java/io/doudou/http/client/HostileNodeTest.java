@@ -2,7 +2,7 @@ package io.doudou.http.client;
 
 import static io.doudou.http.client.NodeClients.GET;
 import static io.doudou.http.client.NodeClients.body;
-import static io.doudou.http.client.NodeClients.later;
+import static io.doudou.http.client.NodeClients.longLimit;
 import static io.doudou.http.client.NodeClients.within;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +12,7 @@ import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.http.Call;
-import io.doudou.http.socket.Insides;
+import io.doudou.http.socket.ConnectionInternals;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeResponse.Shape;
 
@@ -30,12 +30,12 @@ import java.util.concurrent.TimeUnit;
 class HostileNodeTest extends RawNodeTest {
 
     /** The failure of a call to a node that sends this and keeps the connection open. */
-    private ServiceException failure(String said) throws IOException {
-        converse(
-                line -> {
-                    line.request();
-                    line.say(said.getBytes(StandardCharsets.ISO_8859_1));
-                    line.in().readAllBytes();
+    private ServiceException failure(String bytes) throws IOException {
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send(bytes.getBytes(StandardCharsets.ISO_8859_1));
+                    connection.in().readAllBytes();
                 });
         var failure = failure();
         assertThat(openConnections()).isZero();
@@ -99,26 +99,33 @@ class HostileNodeTest extends RawNodeTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nab\r\n0\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\nbad\r\n\r\n",
             })
-    void anInvalidResponseIsMalformed(String said) throws IOException {
-        assertThat(failure(said)).isInstanceOf(Malformed.class);
+    void anInvalidResponseIsMalformed(String bytes) throws IOException {
+        assertThat(failure(bytes)).isInstanceOf(Malformed.class);
     }
 
     @Test
     void headersHaveASizeLimit() throws IOException {
-        var long1 = "x".repeat(Insides.STATUS_LINE_BYTES_MAX);
+        var long1 = "x".repeat(ConnectionInternals.STATUS_LINE_BYTES_MAX);
         assertThat(failure("HTTP/1.1 200 " + long1))
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("status line is too long");
-        assertThat(failure("HTTP/1.1 200 OK\r\nA: " + "x".repeat(Insides.HEADER_BYTES_MAX)))
+        assertThat(
+                        failure(
+                                "HTTP/1.1 200 OK\r\nA: "
+                                        + "x".repeat(ConnectionInternals.HEADER_BYTES_MAX)))
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("larger than 65536 bytes");
-        assertThat(failure("HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(Insides.HEADER_COUNT_MAX + 1)))
+        assertThat(
+                        failure(
+                                "HTTP/1.1 200 OK\r\n"
+                                        + "A: b\r\n"
+                                                .repeat(ConnectionInternals.HEADER_COUNT_MAX + 1)))
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("too many headers");
         assertThat(
                         failure(
                                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n0\r\nA: "
-                                        + "x".repeat(Insides.HEADER_BYTES_MAX)))
+                                        + "x".repeat(ConnectionInternals.HEADER_BYTES_MAX)))
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("trailers are too large");
     }
@@ -131,7 +138,7 @@ class HostileNodeTest extends RawNodeTest {
         assertThat(send().status()).isEqualTo(200);
         assertThat(node.connections()).isEqualTo(1);
         node.close();
-        assertThat(failure(interim.repeat(Insides.INTERIM_MAX + 1)))
+        assertThat(failure(interim.repeat(ConnectionInternals.INTERIM_MAX + 1)))
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("interim");
     }
@@ -139,11 +146,11 @@ class HostileNodeTest extends RawNodeTest {
     @Test
     void aChunkBombEndsAtTheLimit() throws Exception {
         var stopped = new CountDownLatch(1);
-        converse(
-                line -> {
-                    line.request();
-                    line.say("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-                    line.sayForEver("1\r\nx\r\n".repeat(1000), stopped);
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+                    connection.sendUntilClosed("1\r\nx\r\n".repeat(1000), stopped);
                 });
         assertThat(failure())
                 .isInstanceOf(Malformed.class)
@@ -154,11 +161,11 @@ class HostileNodeTest extends RawNodeTest {
     @Test
     void aResponseThatTricklesEndsWithTheLimitOfTheCall() throws Exception {
         var closed = new CountDownLatch(1);
-        converseOnOpenConnection(
-                line -> {
-                    line.request();
-                    line.say("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
-                    assertThat(line.in().read()).isEqualTo(-1);
+        startNodeWithOpenConnection(
+                connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
+                    assertThat(connection.in().read()).isEqualTo(-1);
                     closed.countDown();
                 });
         assertThatThrownBy(() -> client.send(GET, within(Duration.ofMillis(100)), Shape.WHOLE))
@@ -178,25 +185,26 @@ class HostileNodeTest extends RawNodeTest {
 
     @Test
     void aResponseBeforeItsRequestIsNotAccepted() throws Exception {
-        var asked = new CountDownLatch(1);
-        var spent = new CountDownLatch(1);
-        converse(
-                line -> {
-                    line.request();
-                    if (asked.getCount() == 0) {
-                        line.say(RawNode.ok("2"));
+        var requested = new CountDownLatch(1);
+        var maySendEarly = new CountDownLatch(1);
+        startNode(
+                connection -> {
+                    connection.request();
+                    if (requested.getCount() == 0) {
+                        connection.send(RawNode.ok("2"));
                         return;
                     }
-                    line.say(RawNode.ok("1"));
-                    asked.countDown();
-                    spent.await();
-                    line.say(RawNode.ok("early"));
-                    line.in().readAllBytes();
+                    connection.send(RawNode.ok("1"));
+                    requested.countDown();
+                    maySendEarly.await();
+                    connection.send(RawNode.ok("early"));
+                    connection.in().readAllBytes();
                 });
         assertThat(get()).isEqualTo("1");
         var lost = new CountDownLatch(1);
-        Insides.whenSpent(client.connections(), later().endNanos(), lost::countDown);
-        spent.countDown();
+        ConnectionInternals.whenSpent(
+                client.connections(), longLimit().endNanos(), lost::countDown);
+        maySendEarly.countDown();
         assertThat(lost.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(get()).isEqualTo("2");
     }
@@ -214,12 +222,12 @@ class HostileNodeTest extends RawNodeTest {
     void aResponseToHeadHasNoBodyWhateverItSays() throws IOException {
         respond("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n");
         var head = Call.of("HeadUser", "HEAD", "/user").outgoing();
-        assertThat(body(client.send(head, later(), Shape.WHOLE))).isEmpty();
+        assertThat(body(client.send(head, longLimit(), Shape.WHOLE))).isEmpty();
     }
 
     @Test
     void aResponseWithoutLengthEndsWithItsConnection() throws IOException {
-        start(RawNode.sayingOnce("HTTP/1.0 200 OK\r\n\r\nall of it"));
+        start(RawNode.respondingOnce("HTTP/1.0 200 OK\r\n\r\nall of it"));
         assertThat(get()).isEqualTo("all of it");
         assertThat(get()).isEqualTo("all of it");
         assertThat(node.connections()).isEqualTo(2);
@@ -231,7 +239,7 @@ class HostileNodeTest extends RawNodeTest {
         var request = Call.of("GetUser", "GET", "/user").outgoing();
         // Of the last character only the low byte would be sent, which is a line feed.
         request.headers().add("X-Request-ID", "a\u010a");
-        assertThatThrownBy(() -> client.send(request, later(), Shape.WHOLE))
+        assertThatThrownBy(() -> client.send(request, longLimit(), Shape.WHOLE))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("X-Request-ID");
         assertThat(get()).isEqualTo("1");

@@ -3,8 +3,8 @@ package io.doudou.http.client;
 import static io.doudou.http.client.NodeClients.GET;
 import static io.doudou.http.client.NodeClients.TICKER;
 import static io.doudou.http.client.NodeClients.body;
-import static io.doudou.http.client.NodeClients.later;
-import static io.doudou.http.client.NodeClients.soon;
+import static io.doudou.http.client.NodeClients.longLimit;
+import static io.doudou.http.client.NodeClients.shortLimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +17,7 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
 import io.doudou.http.Zeros;
-import io.doudou.http.socket.Insides;
+import io.doudou.http.socket.ConnectionInternals;
 import io.doudou.http.socket.Lifetime;
 import io.doudou.http.socket.NodeAddress;
 import io.doudou.http.socket.NodeResponse;
@@ -47,7 +47,7 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aResponseArrivesWithStatusHeadersAndBody() throws IOException {
-        respond(RawNode.answer("201 Created", "text/plain", "hello"));
+        respond(RawNode.response("201 Created", "text/plain", "hello"));
         var response = send();
         assertThat(response.status()).isEqualTo(201);
         assertThat(response.headers().get("content-type")).contains("text/plain");
@@ -68,17 +68,17 @@ class HttpNodeClientTest extends RawNodeTest {
     void aPostThatANodeHasNotReadIsSentOnAnotherConnection() throws IOException {
         var unread =
                 "HTTP/1.1 408 Request Timeout\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
-        converse(
-                line -> {
-                    line.request();
-                    line.say(node.connections() == 1 ? unread : RawNode.ok("1"));
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send(node.connections() == 1 ? unread : RawNode.ok("1"));
                 });
         assertThat(body(post())).isEqualTo("1");
         assertThat(node.connections()).isEqualTo(2);
     }
 
     private NodeResponse post() {
-        return client.send(Call.of("SignUp", "POST", "/sign").outgoing(), later(), Shape.WHOLE);
+        return client.send(Call.of("SignUp", "POST", "/sign").outgoing(), longLimit(), Shape.WHOLE);
     }
 
     @Test
@@ -91,8 +91,8 @@ class HttpNodeClientTest extends RawNodeTest {
 
     /** The node may be closing the connection, and a request sent meanwhile would be lost. */
     @Test
-    void onlyRequestsThatMayBeRepeatedGoToASilentConnection() throws IOException {
-        var clock = new PutForward();
+    void onlyIdempotentRequestsUseALongIdleConnection() throws IOException {
+        var clock = new OffsetTicker();
         respond(RawNode.ok("1"));
         client = clients.to(node, clock);
         post();
@@ -107,7 +107,7 @@ class HttpNodeClientTest extends RawNodeTest {
     }
 
     /** The system clock plus an adjustable number of seconds. */
-    private static final class PutForward implements Ticker {
+    private static final class OffsetTicker implements Ticker {
         private volatile int seconds;
 
         @Override
@@ -130,28 +130,28 @@ class HttpNodeClientTest extends RawNodeTest {
     void noCallIsLostWhileConnectionsAreReplaced() throws IOException, InterruptedException {
         var limits =
                 NodeClients.limits(4, Duration.ofSeconds(30), RESPONSE_BYTES_MAX)
-                        .within(new Lifetime(Duration.ofHours(1), 10));
+                        .withLifetime(new Lifetime(Duration.ofHours(1), 10));
         respond(RawNode.ok("1"));
         client = clients.to(NodeAddress.parse(node.address()), limits);
-        var answered = new AtomicInteger();
+        var succeeded = new AtomicInteger();
         var callers = new ArrayList<Thread>();
         for (int i = 0; i < 10; i++) {
-            callers.add(Thread.ofVirtual().start(() -> answered.addAndGet(calls(200))));
+            callers.add(Thread.ofVirtual().start(() -> succeeded.addAndGet(calls(200))));
         }
         for (var caller : callers) {
             caller.join();
         }
-        assertThat(answered).hasValue(10 * 200);
+        assertThat(succeeded).hasValue(10 * 200);
         assertThat(node.connections()).isBetween(10 * 200 / 10, 10 * 200 / 10 + 4);
     }
 
     /** How many of so many calls were answered. */
     private int calls(int count) {
-        int answered = 0;
+        int succeeded = 0;
         for (int i = 0; i < count; i++) {
-            answered += get().equals("1") ? 1 : 0;
+            succeeded += get().equals("1") ? 1 : 0;
         }
-        return answered;
+        return succeeded;
     }
 
     @Test
@@ -164,8 +164,8 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void theNodeReceivesMethodPathQueryHeadersAndBody() throws IOException {
-        var heard =
-                heard(
+        var received =
+                receivedRequest(
                         Call.of("SignUp", "POST", "/sign/{who}")
                                 .path("who", Scalar.STRING, "a/b ü")
                                 .query("q", Scalar.STRING, "x&y=z")
@@ -174,21 +174,23 @@ class HttpNodeClientTest extends RawNodeTest {
                                 .form("name", Scalar.STRING, "Ann & Bob")
                                 .form("age", Scalar.INT, 7)
                                 .form("none", Scalar.INT, null));
-        assertThat(heard.requestLine()).isEqualTo("POST /sign/a%2Fb%20%C3%BC?q=x%26y%3Dz HTTP/1.1");
-        assertThat(heard.header("X-Tenant")).isEqualTo("t1");
-        assertThat(heard.header("Cookie")).isEqualTo("session=s%201");
-        assertThat(heard.header("Content-Type")).isEqualTo("application/x-www-form-urlencoded");
-        assertThat(heard.text()).isEqualTo("name=Ann%20%26%20Bob&age=7");
-        assertThat(heard.header("Host")).startsWith("127.0.0.1:");
-        assertThat(Integer.parseInt(heard.header("X-Request-Timeout"))).isBetween(20_000, 30_000);
+        assertThat(received.requestLine())
+                .isEqualTo("POST /sign/a%2Fb%20%C3%BC?q=x%26y%3Dz HTTP/1.1");
+        assertThat(received.header("X-Tenant")).isEqualTo("t1");
+        assertThat(received.header("Cookie")).isEqualTo("session=s%201");
+        assertThat(received.header("Content-Type")).isEqualTo("application/x-www-form-urlencoded");
+        assertThat(received.text()).isEqualTo("name=Ann%20%26%20Bob&age=7");
+        assertThat(received.header("Host")).startsWith("127.0.0.1:");
+        assertThat(Integer.parseInt(received.header("X-Request-Timeout")))
+                .isBetween(20_000, 30_000);
     }
 
     /** The request as the node receives it. */
-    private RawNode.Heard heard(Call call) throws IOException {
-        var heard = new AtomicReference<RawNode.Heard>();
-        start(RawNode.saying(RawNode.ok("{}"), heard::set));
-        client.send(call.outgoing(), later(), Shape.WHOLE);
-        return heard.get();
+    private RawNode.ReceivedRequest receivedRequest(Call call) throws IOException {
+        var received = new AtomicReference<RawNode.ReceivedRequest>();
+        start(RawNode.responding(RawNode.ok("{}"), received::set));
+        client.send(call.outgoing(), longLimit(), Shape.WHOLE);
+        return received.get();
     }
 
     @Test
@@ -203,8 +205,8 @@ class HttpNodeClientTest extends RawNodeTest {
     }
 
     @Test
-    void aNodeThatClosesInsteadOfAnsweringLeavesOpenWhatItDid() throws IOException {
-        converse(RawNode.Line::request);
+    void closingWithoutAResponseIsAnUnknownOutcome() throws IOException {
+        startNode(RawNode.RawConnection::request);
         assertThatThrownBy(this::send)
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("GetUser of usersvc at http://127.0.0.1:")
@@ -213,7 +215,7 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aNodeThatDiesInTheMiddleOfItsResponseIsNamedWithWhatHadArrived() throws IOException {
-        start(RawNode.sayingOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf"));
+        start(RawNode.respondingOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf"));
         assertThatThrownBy(this::get)
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("in the middle of the response, after 4 bytes");
@@ -222,7 +224,7 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void aChunkedResponseWithoutItsEndIsNotTakenForWhole() throws IOException {
         start(
-                RawNode.sayingOnce(
+                RawNode.respondingOnce(
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n"));
         assertThatThrownBy(this::get).isInstanceOf(Unknown.class);
     }
@@ -236,15 +238,15 @@ class HttpNodeClientTest extends RawNodeTest {
     }
 
     @Test
-    void waitingEndsWithTheLimitAndTheNodeIsToldByClosing() throws Exception {
+    void aTimeoutClosesTheConnection() throws Exception {
         var closed = new CountDownLatch(1);
-        converseOnOpenConnection(
-                line -> {
-                    line.request();
-                    assertThat(line.in().read()).isEqualTo(-1);
+        startNodeWithOpenConnection(
+                connection -> {
+                    connection.request();
+                    assertThat(connection.in().read()).isEqualTo(-1);
                     closed.countDown();
                 });
-        assertThatThrownBy(() -> client.send(GET, soon(), Shape.WHOLE))
+        assertThatThrownBy(() -> client.send(GET, shortLimit(), Shape.WHOLE))
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("no response within 50ms");
         assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
@@ -252,19 +254,19 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void waitingEndsAtTheCallersDeadline() throws IOException {
-        converse(line -> line.in().readAllBytes());
-        var deadline = new TimeLimit(soon().endNanos(), true, "the deadline has passed");
+        startNode(connection -> connection.in().readAllBytes());
+        var deadline = new TimeLimit(shortLimit().endNanos(), true, "the deadline has passed");
         assertThatThrownBy(() -> client.send(GET, deadline, Shape.WHOLE))
                 .isInstanceOf(Cancelled.class);
     }
 
     @Test
     void anInterruptEndsTheWait() throws Exception {
-        var asked = new CountDownLatch(1);
+        var requested = new CountDownLatch(1);
         var failure = new CompletableFuture<Throwable>();
-        start(RawNode.silent(asked));
+        start(RawNode.silent(requested));
         var thread = Thread.ofVirtual().start(() -> failure.complete(catchThrowable(this::send)));
-        asked.await();
+        requested.await();
         thread.interrupt();
         assertThat(failure.get(10, TimeUnit.SECONDS)).isInstanceOf(Cancelled.class);
     }
@@ -273,12 +275,12 @@ class HttpNodeClientTest extends RawNodeTest {
     void callsWaitWhenAllConnectionsAreInUse() throws Exception {
         var held = new CountDownLatch(2);
         var go = new CountDownLatch(1);
-        converse(
-                line -> {
-                    while (line.request() != null) {
+        startNode(
+                connection -> {
+                    while (connection.request() != null) {
                         held.countDown();
                         go.await();
-                        line.say(RawNode.ok("1"));
+                        connection.send(RawNode.ok("1"));
                     }
                 });
         var responses = new LinkedBlockingQueue<String>();
@@ -296,11 +298,11 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void waitingForAConnectionHasALimitOfItsOwn() throws Exception {
         var limits = NodeClients.limits(1, Duration.ofMillis(50), RESPONSE_BYTES_MAX);
-        var asked = new CountDownLatch(1);
-        start(RawNode.silent(asked));
+        var requested = new CountDownLatch(1);
+        start(RawNode.silent(requested));
         client = clients.to(NodeAddress.parse(node.address()), limits);
         Thread.ofVirtual().start(this::send);
-        asked.await();
+        requested.await();
         assertThatThrownBy(this::send)
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining("all of 1 are in use");
@@ -308,39 +310,41 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aCompressedResponseIsDecompressedWithinTheLimit() throws IOException {
-        converse(line -> sayCompressed(line, "hello"));
+        startNode(connection -> sendCompressed(connection, "hello"));
         assertThat(get()).isEqualTo("hello");
         node.close();
-        converse(line -> sayCompressed(line, "0".repeat(RESPONSE_BYTES_MAX + 1)));
+        startNode(connection -> sendCompressed(connection, "0".repeat(RESPONSE_BYTES_MAX + 1)));
         assertThatThrownBy(this::get)
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("decompressed");
     }
 
-    private static void sayCompressed(RawNode.Line line, String text) throws IOException {
-        line.request();
+    private static void sendCompressed(RawNode.RawConnection connection, String text)
+            throws IOException {
+        connection.request();
         var bytes = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(bytes)) {
             gzip.write(text.getBytes(StandardCharsets.UTF_8));
         }
-        line.say(
+        connection.send(
                 "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: "
                         + bytes.size()
                         + "\r\n\r\n");
-        line.say(bytes.toByteArray());
+        connection.send(bytes.toByteArray());
     }
 
     @Test
     void filesAndFieldsTravelInOrder() throws IOException {
         var content = "content".getBytes(StandardCharsets.UTF_8);
-        var heard =
-                heard(
+        var received =
+                receivedRequest(
                         Call.of("Upload", "POST", "/upload")
                                 .form("before", Scalar.STRING, "1")
                                 .file("file", Upload.of("a \"b\".txt", "text/plain", content))
                                 .form("after", Scalar.STRING, "2"));
-        var boundary = heard.header("Content-Type").replace("multipart/form-data; boundary=", "");
-        assertThat(heard.text())
+        var boundary =
+                received.header("Content-Type").replace("multipart/form-data; boundary=", "");
+        assertThat(received.text())
                 .isEqualTo(
                         """
                         --B\r
@@ -363,11 +367,11 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void anUploadThatIsRefusedEarlyStopsAndTheRefusalIsSeen() throws IOException {
-        converse(
-                line -> {
-                    line.head();
-                    line.say(RawNode.answer("413 Too Large", "text/plain", "no"));
-                    line.in().readAllBytes();
+        startNode(
+                connection -> {
+                    connection.headerLines();
+                    connection.send(RawNode.response("413 Too Large", "text/plain", "no"));
+                    connection.in().readAllBytes();
                 });
         var response = upload(new Zeros(1L << 40));
         assertThat(response.status()).isEqualTo(413);
@@ -376,12 +380,12 @@ class HttpNodeClientTest extends RawNodeTest {
 
     private NodeResponse upload(Upload file) {
         var call = Call.of("Upload", "POST", "/upload").file("file", file);
-        return client.send(call.outgoing(), later(), Shape.WHOLE);
+        return client.send(call.outgoing(), longLimit(), Shape.WHOLE);
     }
 
     @Test
     void anUploadThatCannotBeReadEndsTheCall() throws IOException {
-        converse(line -> line.in().readAllBytes());
+        startNode(connection -> connection.in().readAllBytes());
         var shorter =
                 new Zeros(10) {
                     @Override
@@ -395,12 +399,12 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void aStreamedResponseIsReadAsItArrivesAndGivesTheConnectionBack() throws Exception {
         var first = new CountDownLatch(1);
-        converse(
-                line -> {
-                    while (line.request() != null) {
-                        line.say("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
+        startNode(
+                connection -> {
+                    while (connection.request() != null) {
+                        connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
                         first.await();
-                        line.say("more");
+                        connection.send("more");
                     }
                 });
         for (int i = 0; i < 2; i++) {
@@ -416,11 +420,11 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void closingAStreamEarlyTellsTheNodeToStop() throws Exception {
         var stopped = new CountDownLatch(1);
-        converse(
-                line -> {
-                    line.request();
-                    line.say("HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n");
-                    line.sayForEver("0".repeat(8192), stopped);
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n");
+                    connection.sendUntilClosed("0".repeat(8192), stopped);
                 });
         try (var stream = stream()) {
             assertThat(stream.read()).isEqualTo('0');
@@ -431,7 +435,7 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void aStreamThatBreaksOffSaysSo() throws IOException {
-        start(RawNode.sayingOnce("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour"));
+        start(RawNode.respondingOnce("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour"));
         try (var stream = stream()) {
             assertThatThrownBy(stream::readAllBytes)
                     .isInstanceOf(IOException.class)
@@ -443,15 +447,16 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void aConnectionThatTheNodeClosedMeanwhileIsForgotten() throws Exception {
         var close = new CountDownLatch(1);
-        converse(
-                line -> {
-                    line.request();
-                    line.say(RawNode.ok("1"));
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send(RawNode.ok("1"));
                     close.await();
                 });
         send();
         var forgotten = new CountDownLatch(1);
-        Insides.whenSpent(client.connections(), later().endNanos(), forgotten::countDown);
+        ConnectionInternals.whenSpent(
+                client.connections(), longLimit().endNanos(), forgotten::countDown);
         close.countDown();
         assertThat(forgotten.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(openConnections()).isZero();
@@ -460,15 +465,15 @@ class HttpNodeClientTest extends RawNodeTest {
     @Test
     void idleConnectionsAreClosed() throws Exception {
         var closed = new CountDownLatch(1);
-        converse(
-                line -> {
-                    while (line.request() != null) {
-                        line.say(RawNode.ok("1"));
+        startNode(
+                connection -> {
+                    while (connection.request() != null) {
+                        connection.send(RawNode.ok("1"));
                     }
                     closed.countDown();
                 });
         send();
-        Insides.closeIdle(client.connections(), TICKER.nanos() + 1);
+        ConnectionInternals.closeIdle(client.connections(), TICKER.nanos() + 1);
         assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(openConnections()).isZero();
     }

@@ -28,44 +28,44 @@ class LiveRegistryTest extends RegisteredNodesTest {
     }
 
     /** Calls until exactly these nodes respond, because the watch takes a moment. */
-    private void awaitAnswersFrom(String... names) {
-        awaitAnswers("GET", names);
+    private void awaitResponsesFrom(String... names) {
+        awaitResponses("GET", names);
     }
 
-    private void awaitAnswers(String method, String... names) {
-        Set<String> answered;
+    private void awaitResponses(String method, String... names) {
+        Set<String> responders;
         do {
-            answered = new TreeSet<>();
+            responders = new TreeSet<>();
             for (int i = 0; i < 2 * names.length + 2; i++) {
-                answered.add(ask(method));
+                responders.add(call(method));
             }
-        } while (!answered.equals(Set.of(names)));
+        } while (!responders.equals(Set.of(names)));
     }
 
     @Test
-    void nodesThatJoinAreAskedAndThoseThatLeaveAreNot() throws IOException {
+    void nodesGetCallsFromJoiningUntilLeaving() throws IOException {
         join("a");
-        awaitAnswersFrom("a");
+        awaitResponsesFrom("a");
         join("b");
         join("c");
-        awaitAnswersFrom("a", "b", "c");
+        awaitResponsesFrom("a", "b", "c");
         leave("b");
-        awaitAnswersFrom("a", "c");
+        awaitResponsesFrom("a", "c");
         leave("a");
-        awaitAnswersFrom("c");
+        awaitResponsesFrom("c");
     }
 
     @Test
     void noCallFailsWhileNodesComeAndGoInAnOrderlyWay() throws Exception {
         join("first");
-        var going = new AtomicBoolean(true);
-        var answered = ConcurrentHashMap.<String>newKeySet();
+        var running = new AtomicBoolean(true);
+        var responders = ConcurrentHashMap.<String>newKeySet();
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         Runnable calling =
                 () -> {
-                    while (going.get() && failures.isEmpty()) {
+                    while (running.get() && failures.isEmpty()) {
                         try {
-                            answered.add(ask("GET"));
+                            responders.add(call("GET"));
                         } catch (RuntimeException failure) {
                             failures.add(failure);
                         }
@@ -78,46 +78,46 @@ class LiveRegistryTest extends RegisteredNodesTest {
         for (int i = 0; i < 10; i++) {
             var name = "node " + i;
             join(name);
-            eventually(() -> answered.contains(name) || !failures.isEmpty());
+            eventually(() -> responders.contains(name) || !failures.isEmpty());
             leave(name);
         }
-        going.set(false);
+        running.set(false);
         for (var caller : callers) {
             caller.join();
         }
         assertThat(failures).isEmpty();
-        assertThat(answered).hasSize(11);
+        assertThat(responders).hasSize(11);
     }
 
     @Test
-    void aNodeThatRefusesConnectionsIsAskedLastFromThenOn() throws IOException {
+    void aNodeThatRefusesConnectionsIsTriedLast() throws IOException {
         join("a");
         join("b");
-        awaitAnswersFrom("a", "b");
+        awaitResponsesFrom("a", "b");
         // It is gone, and the registry does not know it yet.
         node("a").close();
         for (int i = 0; i < 20; i++) {
-            assertThat(ask("GET")).isEqualTo("b");
+            assertThat(call("GET")).isEqualTo("b");
         }
     }
 
     @Test
-    void allCallsThatANodeLeavesBehindGoToTheOthersHoweverManyTheyAre() throws Exception {
+    void allCallsOfALostNodeFailOver() throws Exception {
         int calls = 100;
         join("a");
         var left = new CountDownLatch(calls / 2);
         join(
                 "b",
                 new RawNode(
-                        line -> {
-                            line.request();
+                        connection -> {
+                            connection.request();
                             left.countDown();
                             // Sends no response; the connection ends with the node.
                             left.await();
                         }));
         var responses = new ArrayList<Future<String>>();
         for (int i = 0; i < calls; i++) {
-            responses.add(threads.submit(() -> ask("GET")));
+            responses.add(threads.submit(() -> call("GET")));
         }
         for (var response : responses) {
             assertThat(response.get()).isEqualTo("a");
@@ -129,22 +129,22 @@ class LiveRegistryTest extends RegisteredNodesTest {
     void aNodeThatAnswersNothingKeepsNoMoreCallsThanItHasConnections() throws Exception {
         int connections = Settings.none().get(ClientOptions.CONNECTIONS);
         join("a");
-        var asked = new CountDownLatch(connections);
+        var requested = new CountDownLatch(connections);
         var released = new CountDownLatch(1);
         join(
                 "b",
                 new RawNode(
-                        line -> {
-                            line.request();
-                            asked.countDown();
+                        connection -> {
+                            connection.request();
+                            requested.countDown();
                             released.await();
                         }));
         for (int i = 0; i < 2 * connections; i++) {
-            threads.execute(() -> ask("GET"));
+            threads.execute(() -> call("GET"));
         }
-        asked.await();
+        requested.await();
         for (int i = 0; i < 20; i++) {
-            assertThat(ask("GET")).isEqualTo("a");
+            assertThat(call("GET")).isEqualTo("a");
         }
         released.countDown();
         threads.close();
@@ -158,14 +158,14 @@ class LiveRegistryTest extends RegisteredNodesTest {
     void aSuspectIsTheLastResortAndKeepsItsConnections() throws IOException {
         join("a");
         join("b");
-        awaitAnswers("POST", "a", "b");
+        awaitResponses("POST", "a", "b");
         announce("a", "suspect");
-        awaitAnswers("POST", "b");
+        awaitResponses("POST", "b");
         leave("b");
-        awaitAnswers("POST", "a");
+        awaitResponses("POST", "a");
         announce("a", "");
         join("c");
-        awaitAnswers("POST", "a", "c");
+        awaitResponses("POST", "a", "c");
         assertThat(node("a").connections()).isEqualTo(1);
     }
 }

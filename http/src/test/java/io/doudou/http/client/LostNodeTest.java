@@ -1,6 +1,6 @@
 package io.doudou.http.client;
 
-import static io.doudou.http.client.NodeClients.later;
+import static io.doudou.http.client.NodeClients.longLimit;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,13 +38,13 @@ class LostNodeTest extends RegisteredNodesTest {
     }
 
     /** A node that receives requests and never responds. */
-    private static RawNode stopped(Semaphore asked) throws IOException {
+    private static RawNode stopped(Semaphore requested) throws IOException {
         return new RawNode(
-                line -> {
-                    if (line.request().requestLine().contains("/user")) {
-                        asked.release();
+                connection -> {
+                    if (connection.request().requestLine().contains("/user")) {
+                        requested.release();
                     }
-                    line.in().readAllBytes();
+                    connection.in().readAllBytes();
                 });
     }
 
@@ -55,22 +55,22 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void repeatableCallsLeaveANodeThatHasStoppedAndNoOtherCallGoesThere() throws Exception {
-        var asked = new Semaphore(0);
-        join("stopped", stopped(asked));
+        var requested = new Semaphore(0);
+        join("stopped", stopped(requested));
         join("b");
         var calls = new ArrayList<Future<String>>();
         for (int i = 0; i < 50; i++) {
-            calls.add(threads.submit(() -> ask("GET")));
+            calls.add(threads.submit(() -> call("GET")));
         }
         for (var call : calls) {
             assertThat(call.get()).isEqualTo("b");
         }
-        int before = asked.drainPermits();
+        int before = requested.drainPermits();
         assertThat(before).isPositive();
         for (int i = 0; i < 20; i++) {
-            assertThat(ask("POST")).isEqualTo("b");
+            assertThat(call("POST")).isEqualTo("b");
         }
-        assertThat(asked.availablePermits()).isZero();
+        assertThat(requested.availablePermits()).isZero();
     }
 
     @Test
@@ -79,16 +79,16 @@ class LostNodeTest extends RegisteredNodesTest {
         join(
                 "slow",
                 new RawNode(
-                        line -> {
-                            if (line.request().requestLine().startsWith("OPTIONS * ")) {
+                        connection -> {
+                            if (connection.request().requestLine().startsWith("OPTIONS * ")) {
                                 probed.countDown();
                             } else {
                                 probed.await();
                             }
-                            line.say(RawNode.ok("slow"));
+                            connection.send(RawNode.ok("slow"));
                         }));
         clients.client("usersvc");
-        var call = threads.submit(() -> ask("GET"));
+        var call = threads.submit(() -> call("GET"));
         probed.await();
         assertThat(call.get()).isEqualTo("slow");
         assertThat(node("slow").connections()).isEqualTo(2);
@@ -96,11 +96,11 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void callsToADeadNodeAreGivenUpAtOnceAndRepeatedWhereTheyMayBe() throws Exception {
-        var asked = new Semaphore(0);
-        join("a", stopped(asked));
-        var post = threads.submit(() -> ask("POST"));
-        var get = threads.submit(() -> ask("GET"));
-        asked.acquire(2);
+        var requested = new Semaphore(0);
+        join("a", stopped(requested));
+        var post = threads.submit(() -> call("POST"));
+        var get = threads.submit(() -> call("GET"));
+        requested.acquire(2);
         join("b");
         announce("a", "dead");
 
@@ -116,20 +116,20 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void aSuspectKeepsOnlyTheCallsThatMayNotBeRepeated() throws Exception {
-        var asked = new Semaphore(0);
+        var requested = new Semaphore(0);
         var refuted = new CountDownLatch(1);
         join(
                 "a",
                 new RawNode(
-                        line -> {
-                            line.request();
-                            asked.release();
+                        connection -> {
+                            connection.request();
+                            requested.release();
                             refuted.await();
-                            line.say(RawNode.ok("a"));
+                            connection.send(RawNode.ok("a"));
                         }));
-        var post = threads.submit(() -> ask("POST"));
-        var get = threads.submit(() -> ask("GET"));
-        asked.acquire(2);
+        var post = threads.submit(() -> call("POST"));
+        var get = threads.submit(() -> call("GET"));
+        requested.acquire(2);
         join("b");
         announce("a", "suspect");
 
@@ -140,10 +140,10 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void aNodeThatIsNoLongerRegisteredAndHasStoppedIsGivenUp() throws Exception {
-        var asked = new Semaphore(0);
-        join("a", stopped(asked));
-        var post = threads.submit(() -> ask("POST"));
-        asked.acquire();
+        var requested = new Semaphore(0);
+        join("a", stopped(requested));
+        var post = threads.submit(() -> call("POST"));
+        requested.acquire();
         leave("a");
         assertThat(failure(post))
                 .isInstanceOf(Unknown.class)
@@ -152,27 +152,27 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void aNodeThatLeavesFinishesItsCalls() throws Exception {
-        var asked = new Semaphore(0);
+        var requested = new Semaphore(0);
         var finished = new CountDownLatch(1);
         var isFirst = new AtomicBoolean(true);
         join(
                 "a",
                 new RawNode(
-                        line -> {
+                        connection -> {
                             // On a busy machine the client asks whether the node is still there,
                             // and calls it again before it knows that the node leaves.
-                            if (line.request().requestLine().startsWith("POST ")
+                            if (connection.request().requestLine().startsWith("POST ")
                                     && isFirst.getAndSet(false)) {
-                                asked.release();
+                                requested.release();
                                 finished.await();
                             }
-                            line.say(RawNode.ok("a"));
+                            connection.send(RawNode.ok("a"));
                         }));
-        var post = threads.submit(() -> ask("POST"));
-        asked.acquire();
+        var post = threads.submit(() -> call("POST"));
+        requested.acquire();
         join("b");
         leave("a");
-        eventually(() -> ask("POST").equals("b"));
+        eventually(() -> call("POST").equals("b"));
         finished.countDown();
         assertThat(post.get()).isEqualTo("a");
     }
@@ -183,13 +183,13 @@ class LostNodeTest extends RegisteredNodesTest {
         join(
                 "a",
                 new RawNode(
-                        line -> {
-                            line.request();
-                            line.say("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
+                        connection -> {
+                            connection.request();
+                            connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
                             go.await();
                         }));
         var request = Call.of("GetFile", "GET", "/file").outgoing();
-        var response = clients.client("usersvc").send(request, later(), Shape.STREAM);
+        var response = clients.client("usersvc").send(request, longLimit(), Shape.STREAM);
         try (var stream = ((NodeResponse.Flow) response.content()).stream()) {
             assertThat(stream.readNBytes(4)).asString().isEqualTo("four");
             join("b");
@@ -204,13 +204,13 @@ class LostNodeTest extends RegisteredNodesTest {
 
     @Test
     void aCallerThatIsStoppingSaysThatItsOwnClientIsClosed() throws Exception {
-        var asked = new Semaphore(0);
-        join("a", stopped(asked));
-        var inProgress = threads.submit(() -> ask("GET"));
-        asked.acquire();
+        var requested = new Semaphore(0);
+        join("a", stopped(requested));
+        var inProgress = threads.submit(() -> call("GET"));
+        requested.acquire();
         clients.close();
         assertThat(failure(inProgress)).hasMessageContaining("this client was closed");
-        assertThatThrownBy(() -> ask("GET"))
+        assertThatThrownBy(() -> call("GET"))
                 .isInstanceOf(Unreachable.class)
                 .hasMessage("the client of usersvc was closed, as its application stops");
     }

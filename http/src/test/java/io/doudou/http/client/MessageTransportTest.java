@@ -24,30 +24,34 @@ class MessageTransportTest {
 
     @Test
     void callsToADeadNodeAreGivenUpAtOnceAndLeaveNoInterrupt() throws Exception {
-        var asked = new CountDownLatch(1);
+        var requested = new CountDownLatch(1);
         var node =
                 transport.listen(
                         "",
                         request -> {
-                            asked.countDown();
+                            requested.countDown();
                             new CountDownLatch(1).await();
                             return Message.of("never");
                         });
-        var path = new MessageTransport("greeter", transport, node.address(), NodeClients.TICKER);
-        var call = new FutureTask<>(() -> failure(path));
+        var nodeTransport =
+                new MessageTransport("greeter", transport, node.address(), NodeClients.TICKER);
+        var call = new FutureTask<>(() -> failure(nodeTransport));
         Thread.ofVirtual().start(call);
-        asked.await();
-        assertThat(path.isInDoubt()).isFalse();
-        path.registered(Status.DEAD);
+        requested.await();
+        assertThat(nodeTransport.isInDoubt()).isFalse();
+        nodeTransport.registered(Status.DEAD);
         assertThat(call.get())
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("the registry says that the node is dead");
-        assertThat(path.isInDoubt()).isTrue();
+        assertThat(nodeTransport.isInDoubt()).isTrue();
     }
 
-    private static Throwable failure(MessageTransport path) {
+    private static Throwable failure(MessageTransport nodeTransport) {
         var failure =
-                catchThrowable(() -> path.send("Greet", Message.of("John"), NodeClients.later()));
+                catchThrowable(
+                        () ->
+                                nodeTransport.send(
+                                        "Greet", Message.of("John"), NodeClients.longLimit()));
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         return failure;
     }

@@ -27,26 +27,26 @@ final class NodeClients implements AutoCloseable {
     static final Outgoing GET = Call.of("GetUser", "GET", "/user").outgoing();
 
     private static final int CONNECTIONS_MAX = 2;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(50);
 
     private final Engine engine = TestedThreads.engine();
     private final ClientLimits limits;
 
     /**
-     * @param answerBytesMax the size limit for responses
+     * @param responseBytesMax the size limit for responses
      */
-    NodeClients(int answerBytesMax) {
-        this.limits = limits(CONNECTIONS_MAX, PATIENCE, answerBytesMax);
+    NodeClients(int responseBytesMax) {
+        this.limits = limits(CONNECTIONS_MAX, TIMEOUT, responseBytesMax);
     }
 
-    static ClientLimits limits(int connectionsMax, Duration acquireTimeout, int answerBytesMax) {
+    static ClientLimits limits(int connectionsMax, Duration acquireTimeout, int responseBytesMax) {
         return new ClientLimits(
                 connectionsMax,
-                PATIENCE,
+                TIMEOUT,
                 acquireTimeout,
                 IDLE,
-                answerBytesMax,
+                responseBytesMax,
                 ClientOptions.ANSWER_MAX.key(),
                 Lifetime.ENDLESS);
     }
@@ -63,8 +63,8 @@ final class NodeClients implements AutoCloseable {
         return to(address, limits);
     }
 
-    HttpNodeClient to(NodeAddress address, ClientLimits others) {
-        return to(address, others, TICKER);
+    HttpNodeClient to(NodeAddress address, ClientLimits clientLimits) {
+        return to(address, clientLimits, TICKER);
     }
 
     /** A client with a clock of its own. */
@@ -72,10 +72,11 @@ final class NodeClients implements AutoCloseable {
         return to(NodeAddress.parse(node.address()), limits, ticker);
     }
 
-    private HttpNodeClient to(NodeAddress address, ClientLimits others, Ticker ticker) {
+    private HttpNodeClient to(NodeAddress address, ClientLimits clientLimits, Ticker ticker) {
         var none = new NamedFile("", "");
-        var dialer = new Dialer(engine, others, new ClientTls(none, none, none), TICKER);
-        return new HttpNodeClient(new NodeConnections(dialer, "usersvc", address, others, ticker));
+        var dialer = new Dialer(engine, clientLimits, new ClientTls(none, none, none), TICKER);
+        return new HttpNodeClient(
+                new NodeConnections(dialer, "usersvc", address, clientLimits, ticker));
     }
 
     static TimeLimit within(Duration duration) {
@@ -86,12 +87,12 @@ final class NodeClients implements AutoCloseable {
     }
 
     /** A time limit that a test can wait for. */
-    static TimeLimit soon() {
+    static TimeLimit shortLimit() {
         return within(Duration.ofMillis(50));
     }
 
     /** A time limit that never passes in a test. */
-    static TimeLimit later() {
+    static TimeLimit longLimit() {
         return within(Duration.ofSeconds(30));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Unreachable;
-import io.doudou.http.PatientRegistry;
+import io.doudou.http.IncrementalRegistry;
 import io.doudou.http.retry.Breaker;
 import io.doudou.http.socket.NodeAddress;
 import io.doudou.registry.Node;
@@ -33,9 +33,9 @@ import java.util.concurrent.TimeUnit;
 /** The nodes of a service are remembered and updated by a watch, without further lookups. */
 class PeersTest {
 
-    private final DistantRegistry registry = new DistantRegistry();
+    private final FailingRegistry registry = new FailingRegistry();
     private final NodeClients clients = new NodeClients(1024);
-    private final BlockingQueue<String> met = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> connected = new LinkedBlockingQueue<>();
     private final ManualTicker ticker = new ManualTicker();
     private final Workers workers = new Workers(ticker);
     private final Peers peers = peers(registry);
@@ -53,14 +53,14 @@ class PeersTest {
     }
 
     private Peers peers(Registry from, Selection selection) {
-        return new Peers("usersvc", from, selection, this::connected, workers, ticker);
+        return new Peers("usersvc", from, selection, this::connect, workers, ticker);
     }
 
-    private Optional<Peer> connected(Node node) {
+    private Optional<Peer> connect(Node node) {
         if (node.id().equals("broken")) {
             throw new IllegalStateException("cannot connect");
         }
-        met.add(node.id());
+        connected.add(node.id());
         var rules = new Breaker.Rules(5, Duration.ofSeconds(1));
         var client = clients.to(NodeAddress.parse(node.address()));
         var breaker = new Breaker(rules, NodeClients.TICKER);
@@ -85,7 +85,7 @@ class PeersTest {
         for (int i = 0; i < 1000; i++) {
             assertThat(peers.current().nodes()).hasSize(1);
         }
-        assertThat(registry.questions).containsExactly("watch", "lookup");
+        assertThat(registry.requests).containsExactly("watch", "lookup");
     }
 
     /** Once a watch is open, a lookup may return before all nodes have responded. */
@@ -95,7 +95,7 @@ class PeersTest {
         var west = Selection.among(NodeFilter.label("zone", "west"));
         try (var particular = peers(registry, west)) {
             assertThat(particular.current().nodes()).isEmpty();
-            assertThat(registry.questions).containsExactly("lookup", "watch");
+            assertThat(registry.requests).containsExactly("lookup", "watch");
         }
     }
 
@@ -103,10 +103,10 @@ class PeersTest {
     void aCustomSelectionWaitsForAMatchingNode() {
         var east = new Node("east", "http://127.0.0.1:1", Map.of("zone", "east"));
         var west = new Node("west", "http://127.0.0.1:2", Map.of("zone", "west"));
-        var answers =
+        var services =
                 List.of(Service.of("usersvc", List.of(east)), Service.of("usersvc", List.of(west)));
         var wanted = Selection.among(NodeFilter.label("zone", "west"));
-        try (var slow = new PatientRegistry(answers);
+        try (var slow = new IncrementalRegistry(services);
                 var peers = peers(slow, wanted)) {
             assertThat(peers.current().nodes()).containsExactly(west);
         }
@@ -117,8 +117,8 @@ class PeersTest {
         join("a");
         peers.current();
         join("b");
-        assertThat(met.poll(10, TimeUnit.SECONDS)).isEqualTo("a");
-        assertThat(met.poll(10, TimeUnit.SECONDS)).isEqualTo("b");
+        assertThat(connected.poll(10, TimeUnit.SECONDS)).isEqualTo("a");
+        assertThat(connected.poll(10, TimeUnit.SECONDS)).isEqualTo("b");
     }
 
     @Test
@@ -140,22 +140,22 @@ class PeersTest {
     void whileTheRegistryIsDownTheLastKnownNodesAreUsed() {
         join("a");
         peers.current();
-        registry.away = true;
+        registry.isDown = true;
         assertThat(peers.current().nodes()).extracting(Node::id).containsExactly("a");
     }
 
     @Test
-    void aRegistryThatWasAwayAtFirstIsAskedAgain() throws InterruptedException {
+    void aRegistryThatWasDownAtFirstIsRetried() throws InterruptedException {
         join("a");
-        registry.away = true;
+        registry.isDown = true;
         assertThatThrownBy(peers::current).isInstanceOf(Unreachable.class);
-        registry.away = false;
+        registry.isDown = false;
         registry.lookupsFail = true;
         assertThatThrownBy(peers::current).isInstanceOf(Unreachable.class);
         registry.lookupsFail = false;
         assertThat(peers.current().nodes()).hasSize(1);
         join("b");
-        assertThat(List.of(met.take(), met.take())).containsExactly("a", "b");
+        assertThat(List.of(connected.take(), connected.take())).containsExactly("a", "b");
     }
 
     @Test
@@ -168,7 +168,7 @@ class PeersTest {
                 .singleElement()
                 .returns("a", Node::id)
                 .returns(Map.of("status", "suspect"), Node::metadata);
-        ticker.advance(Peers.LOST_MAX);
+        ticker.advance(Peers.LOST_RETENTION);
         eventually(() -> peers.current().nodes().isEmpty());
     }
 
@@ -180,33 +180,33 @@ class PeersTest {
         ticker.awaitSleepers(1);
         join("a");
         eventually(() -> peers.current().nodes().getFirst().metadata().isEmpty());
-        ticker.advance(Peers.LOST_MAX);
+        ticker.advance(Peers.LOST_RETENTION);
         assertThat(peers.current().nodes()).hasSize(1);
-        assertThat(met).containsExactly("a");
+        assertThat(connected).containsExactly("a");
     }
 
     @Test
     void nodesThatTheRegistryReportsAsLeftAreForgottenAtOnce() {
-        try (var telling = Registry.inMemory();
-                var known = peers(telling)) {
+        try (var inMemory = Registry.inMemory();
+                var known = peers(inMemory)) {
             var service = service("a");
-            telling.register(service);
+            inMemory.register(service);
             assertThat(known.current().nodes()).hasSize(1);
-            telling.deregister(service);
+            inMemory.deregister(service);
             eventually(() -> known.current().nodes().isEmpty());
         }
     }
 
     /** Records lookups and watches, can fail, and does not report that a node has left. */
-    private static final class DistantRegistry implements Registry {
+    private static final class FailingRegistry implements Registry {
 
-        final List<String> questions = new CopyOnWriteArrayList<>();
-        volatile boolean away;
+        final List<String> requests = new CopyOnWriteArrayList<>();
+        volatile boolean isDown;
         volatile boolean lookupsFail;
-        private final Registry near = Registry.inMemory();
+        private final Registry delegate = Registry.inMemory();
 
-        private void asked(String what, boolean fails) {
-            questions.add(what);
+        private void recordRequest(String what, boolean fails) {
+            requests.add(what);
             if (fails) {
                 throw new Unreachable("the registry is away");
             }
@@ -214,34 +214,34 @@ class PeersTest {
 
         @Override
         public void register(Service service) {
-            near.register(service);
+            delegate.register(service);
         }
 
         @Override
         public void deregister(Service service) {
-            near.deregister(service);
+            delegate.deregister(service);
         }
 
         @Override
         public List<Service> lookup(String name) {
-            asked("lookup", away || lookupsFail);
-            return near.lookup(name);
+            recordRequest("lookup", isDown || lookupsFail);
+            return delegate.lookup(name);
         }
 
         @Override
         public List<String> list() {
-            return near.list();
+            return delegate.list();
         }
 
         @Override
         public Watch watch(String name) {
-            asked("watch", away);
-            return near.watch(name);
+            recordRequest("watch", isDown);
+            return delegate.watch(name);
         }
 
         @Override
         public void close() {
-            near.close();
+            delegate.close();
         }
     }
 }

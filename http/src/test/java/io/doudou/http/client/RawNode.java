@@ -29,12 +29,12 @@ import javax.net.ssl.SSLServerSocket;
 public final class RawNode implements AutoCloseable {
 
     private final ServerSocket server;
-    private final Conversation conversation;
+    private final NodeScript script;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final AtomicInteger connections = new AtomicInteger();
 
-    public RawNode(Conversation conversation) throws IOException {
-        this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversation);
+    public RawNode(NodeScript script) throws IOException {
+        this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), script);
     }
 
     /**
@@ -42,52 +42,55 @@ public final class RawNode implements AutoCloseable {
      *
      * @param server is listening already, and is closed by this node
      */
-    public RawNode(ServerSocket server, Conversation conversation) {
-        this.conversation = conversation;
+    public RawNode(ServerSocket server, NodeScript script) {
+        this.script = script;
         this.server = server;
         Thread.ofVirtual().start(this::accept);
     }
 
     /** A node that answers every request with the same bytes. */
-    public static RawNode saying(String answer) throws IOException {
-        return saying(answer, request -> {});
+    public static RawNode responding(String response) throws IOException {
+        return responding(response, request -> {});
     }
 
     /** A node that passes every request to the test, and then answers it with the same bytes. */
-    public static RawNode saying(String answer, Consumer<Heard> heard) throws IOException {
+    public static RawNode responding(String response, Consumer<ReceivedRequest> onRequest)
+            throws IOException {
         return new RawNode(
-                line -> {
-                    for (var next = line.request(); next != null; next = line.request()) {
-                        heard.accept(next);
-                        line.say(answer);
+                connection -> {
+                    for (var next = connection.request();
+                            next != null;
+                            next = connection.request()) {
+                        onRequest.accept(next);
+                        connection.send(response);
                     }
                 });
     }
 
     /** A node that answers the first request of each connection, and closes it. */
-    public static RawNode sayingOnce(String answer) throws IOException {
+    public static RawNode respondingOnce(String response) throws IOException {
         return new RawNode(
-                line -> {
-                    line.request();
-                    line.say(answer);
+                connection -> {
+                    connection.request();
+                    connection.send(response);
                 });
     }
 
     /** Receives requests, reports them, and sends no response. */
-    public static RawNode silent(CountDownLatch asked) throws IOException {
+    public static RawNode silent(CountDownLatch requested) throws IOException {
         return new RawNode(
-                line -> {
-                    line.request();
-                    asked.countDown();
-                    line.in().readAllBytes();
+                connection -> {
+                    connection.request();
+                    requested.countDown();
+                    connection.in().readAllBytes();
                 });
     }
 
     public static String ok(String body) {
-        return answer("200 OK", "application/json", body);
+        return response("200 OK", "application/json", body);
     }
 
-    public static String answer(String status, String type, String body) {
+    public static String response(String status, String type, String body) {
         var length = body.getBytes(StandardCharsets.UTF_8).length;
         return "HTTP/1.1 %s\r\nContent-Type: %s\r\nContent-Length: %d\r\n\r\n%s"
                 .formatted(status, type, length, body);
@@ -112,16 +115,16 @@ public final class RawNode implements AutoCloseable {
                     // close() may have run before this socket was added.
                     socket.close();
                 }
-                Thread.ofVirtual().start(() -> converse(socket));
+                Thread.ofVirtual().start(() -> serve(socket));
             }
         } catch (IOException closed) {
             // The test is over.
         }
     }
 
-    private void converse(Socket socket) {
+    private void serve(Socket socket) {
         try (socket) {
-            conversation.with(new Line(socket));
+            script.run(new RawConnection(socket));
         } catch (SocketException | EOFException | SSLException clientLeft) {
             // The test checks how the client reacts.
         } catch (Exception failure) {
@@ -142,36 +145,37 @@ public final class RawNode implements AutoCloseable {
     }
 
     /** The behaviour of a node on one connection, which is closed when this returns. */
-    public interface Conversation {
-        void with(Line line) throws Exception;
+    public interface NodeScript {
+        void run(RawConnection connection) throws Exception;
     }
 
     /** One connection. */
-    public static final class Line {
+    public static final class RawConnection {
         private final Socket socket;
         private final InputStream in;
         private final OutputStream out;
 
-        Line(Socket socket) throws IOException {
+        RawConnection(Socket socket) throws IOException {
             this.socket = socket;
             this.in = new BufferedInputStream(socket.getInputStream());
             this.out = socket.getOutputStream();
         }
 
         /** Reads one request with its body; null when the client has closed. */
-        public Heard request() throws IOException {
-            var head = head();
-            if (head.isEmpty()) {
+        public ReceivedRequest request() throws IOException {
+            var headerLines = headerLines();
+            if (headerLines.isEmpty()) {
                 return null;
             }
-            var heard = new Heard(head, new byte[0]);
-            var length = heard.header("Content-Length");
-            return new Heard(
-                    head, length.isEmpty() ? new byte[0] : in.readNBytes(Integer.parseInt(length)));
+            var withoutBody = new ReceivedRequest(headerLines, new byte[0]);
+            var length = withoutBody.header("Content-Length");
+            return new ReceivedRequest(
+                    headerLines,
+                    length.isEmpty() ? new byte[0] : in.readNBytes(Integer.parseInt(length)));
         }
 
         /** Reads the lines up to the empty one. */
-        public List<String> head() throws IOException {
+        public List<String> headerLines() throws IOException {
             var lines = new ArrayList<String>();
             for (var line = line(); !line.isEmpty(); line = line()) {
                 lines.add(line);
@@ -179,20 +183,20 @@ public final class RawNode implements AutoCloseable {
             return lines;
         }
 
-        public void say(String text) throws IOException {
-            say(text.getBytes(StandardCharsets.UTF_8));
+        public void send(String text) throws IOException {
+            send(text.getBytes(StandardCharsets.UTF_8));
         }
 
-        public void say(byte[] bytes) throws IOException {
+        public void send(byte[] bytes) throws IOException {
             out.write(bytes);
             out.flush();
         }
 
         /** Repeats the text until the client closes the connection. */
-        void sayForEver(String text, CountDownLatch closed) {
+        void sendUntilClosed(String text, CountDownLatch closed) {
             try {
                 while (true) {
-                    say(text);
+                    send(text);
                 }
             } catch (IOException clientLeft) {
                 closed.countDown();
@@ -213,9 +217,9 @@ public final class RawNode implements AutoCloseable {
     }
 
     /** A request as it arrived. */
-    public record Heard(List<String> head, byte[] body) {
+    public record ReceivedRequest(List<String> headerLines, byte[] body) {
         public String header(String name) {
-            return head.stream()
+            return headerLines.stream()
                     .filter(line -> line.regionMatches(true, 0, name + ":", 0, name.length() + 1))
                     .map(line -> line.substring(name.length() + 1).strip())
                     .findFirst()
@@ -223,7 +227,7 @@ public final class RawNode implements AutoCloseable {
         }
 
         public String requestLine() {
-            return head.getFirst();
+            return headerLines.getFirst();
         }
 
         public String text() {

@@ -2,11 +2,11 @@ package io.doudou.http.client;
 
 import static io.doudou.http.client.NodeClients.GET;
 import static io.doudou.http.client.NodeClients.body;
-import static io.doudou.http.client.NodeClients.later;
+import static io.doudou.http.client.NodeClients.longLimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.socket.Insides;
+import io.doudou.http.socket.ConnectionInternals;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.NodeResponse.Shape;
 
@@ -32,25 +32,25 @@ abstract class RawNodeTest {
     }
 
     /** Starts a node that does this on each connection, and then closes it. */
-    void converse(RawNode.Conversation conversation) throws IOException {
-        start(new RawNode(conversation));
+    void startNode(RawNode.NodeScript script) throws IOException {
+        start(new RawNode(script));
     }
 
     /** Starts a node that answers every request with the same bytes. */
     void respond(String response) throws IOException {
-        start(RawNode.saying(response));
+        start(RawNode.responding(response));
     }
 
     /**
-     * Like {@link #converse}, for a connection that is open already, because on a busy machine a
+     * Like {@link #startNode}, for a connection that is open already, because on a busy machine a
      * short time limit may end before one is.
      */
-    void converseOnOpenConnection(RawNode.Conversation conversation) throws IOException {
-        converse(
-                line -> {
-                    line.request();
-                    line.say(RawNode.ok("open"));
-                    conversation.with(line);
+    void startNodeWithOpenConnection(RawNode.NodeScript script) throws IOException {
+        startNode(
+                connection -> {
+                    connection.request();
+                    connection.send(RawNode.ok("open"));
+                    script.run(connection);
                 });
         assertThat(get()).isEqualTo("open");
     }
@@ -61,7 +61,7 @@ abstract class RawNodeTest {
     }
 
     NodeResponse send() {
-        return client.send(GET, later(), Shape.WHOLE);
+        return client.send(GET, longLimit(), Shape.WHOLE);
     }
 
     /** The body of the response to a request. */
@@ -70,11 +70,11 @@ abstract class RawNodeTest {
     }
 
     InputStream stream() {
-        var response = client.send(GET, later(), Shape.STREAM);
+        var response = client.send(GET, longLimit(), Shape.STREAM);
         return ((NodeResponse.Flow) response.content()).stream();
     }
 
     int openConnections() {
-        return Insides.count(client.connections());
+        return ConnectionInternals.count(client.connections());
     }
 }

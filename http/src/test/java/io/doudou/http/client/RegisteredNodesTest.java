@@ -51,7 +51,7 @@ abstract class RegisteredNodesTest {
 
     /** Registers a node that responds with its name. */
     void join(String name) throws IOException {
-        join(name, RawNode.saying(RawNode.ok(name)));
+        join(name, RawNode.responding(RawNode.ok(name)));
     }
 
     void join(String name, RawNode node) {
@@ -77,13 +77,13 @@ abstract class RegisteredNodesTest {
     }
 
     /** The body of the response to a request with this method. */
-    String ask(String method) {
-        return ask(method, "/user");
+    String call(String method) {
+        return call(method, "/user");
     }
 
-    String ask(String method, String path) {
+    String call(String method, String path) {
         var request = Call.of(method, method, path).outgoing();
         return NodeClients.body(
-                clients.client("usersvc").send(request, NodeClients.later(), Shape.WHOLE));
+                clients.client("usersvc").send(request, NodeClients.longLimit(), Shape.WHOLE));
     }
 }

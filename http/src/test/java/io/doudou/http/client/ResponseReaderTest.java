@@ -29,7 +29,7 @@ import java.util.List;
 
 class ResponseReaderTest {
 
-    private static NodeResponse answer(int status, String type, String body) {
+    private static NodeResponse response(int status, String type, String body) {
         return new NodeResponse(
                 "usersvc at test",
                 status,
@@ -51,17 +51,20 @@ class ResponseReaderTest {
                         sent.status(),
                         FieldList.of(sent.headers()),
                         new NodeResponse.Whole(content));
-        assertThatThrownBy(() -> ResponseReader.good(received)).isEqualTo(thrown);
+        assertThatThrownBy(() -> ResponseReader.requireSuccess(received)).isEqualTo(thrown);
     }
 
     @Test
     void theTextOfANodeWithoutProblemDocumentsIsTheDetail() {
-        assertThatThrownBy(() -> ResponseReader.good(answer(500, "text/plain", "no such book\n")))
+        assertThatThrownBy(
+                        () ->
+                                ResponseReader.requireSuccess(
+                                        response(500, "text/plain", "no such book\n")))
                 .isEqualTo(new Fault(500, "http.500", "no such book"));
         assertThatThrownBy(
                         () ->
-                                ResponseReader.good(
-                                        answer(502, "application/problem+json", "<html>")))
+                                ResponseReader.requireSuccess(
+                                        response(502, "application/problem+json", "<html>")))
                 .isEqualTo(new Fault(502, "http.502", "<html>"));
     }
 
@@ -71,7 +74,7 @@ class ResponseReaderTest {
         var body = "{\"town\":\"Zürich\"}";
         var content = new NodeResponse.Whole(body.getBytes(StandardCharsets.ISO_8859_1));
         var refused = new NodeResponse("shop", 409, FieldList.of("Content-Type", type), content);
-        assertThatThrownBy(() -> ResponseReader.good(refused))
+        assertThatThrownBy(() -> ResponseReader.requireSuccess(refused))
                 .isInstanceOfSatisfying(Fault.class, it -> assertThat(it.body()).isEqualTo(body));
 
         var found = new NodeResponse("shop", 200, FieldList.of("Content-Type", type), content);
@@ -87,7 +90,7 @@ class ResponseReaderTest {
                         301,
                         FieldList.of("Location", "https://users.example/user"),
                         new NodeResponse.Whole(new byte[0]));
-        assertThatThrownBy(() -> ResponseReader.good(moved))
+        assertThatThrownBy(() -> ResponseReader.requireSuccess(moved))
                 .isInstanceOf(Malformed.class)
                 .hasMessage(
                         "usersvc at test answered 301 instead of a value: it redirects to"
@@ -99,12 +102,14 @@ class ResponseReaderTest {
     void jsonThatDoesNotFitIsMalformed() {
         for (var wrong : List.of("", "null", "\"7\"", "7 8", "99999999999", "{", "<html>")) {
             assertThatThrownBy(
-                            () -> ResponseReader.value(answer(200, "text/html", wrong), "Get", INT))
+                            () ->
+                                    ResponseReader.value(
+                                            response(200, "text/html", wrong), "Get", INT))
                     .as(wrong)
                     .isInstanceOf(Malformed.class)
                     .hasMessageContaining("Get of usersvc at test");
         }
-        assertThat(ResponseReader.value(answer(200, "application/json", "7"), "Get", INT))
+        assertThat(ResponseReader.value(response(200, "application/json", "7"), "Get", INT))
                 .isEqualTo(7);
     }
 
@@ -113,7 +118,7 @@ class ResponseReaderTest {
         var bytes = message.getBytes(StandardCharsets.US_ASCII);
         var encoding = new Call.Encoding(digits.encoding().codec(), digits.encoding().shape());
         var content = new NodeResponse.Whole(bytes, encoding);
-        var response = answer(200, "application/protobuf", "").with(content);
+        var response = response(200, "application/protobuf", "").with(content);
         return ResponseReader.value(response, "Get", Digits.NUMBER);
     }
 
@@ -121,7 +126,7 @@ class ResponseReaderTest {
     void aResponseInAnotherEncodingIsReadAsItIs() {
         var digits = new Digits();
         assertThat(number(digits, "#2.5")).isEqualTo(2.5);
-        assertThat(digits.detours()).isEmpty();
+        assertThat(digits.jsonConversions()).isEmpty();
     }
 
     @Test

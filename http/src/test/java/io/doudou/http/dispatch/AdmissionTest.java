@@ -29,8 +29,9 @@ class AdmissionTest {
     private static final Route ROLE = OPEN.allowing(Access.roles("reader"));
 
     private static Request request(String... headers) {
-        var fields = FieldList.of(headers);
-        return new Request("GET", "/open", "", Map.of(), fields, Response.NO_BODY, "::1", "http");
+        var headerList = FieldList.of(headers);
+        return new Request(
+                "GET", "/open", "", Map.of(), headerList, Response.NO_BODY, "::1", "http");
     }
 
     @Test

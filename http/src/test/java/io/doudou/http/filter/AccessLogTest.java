@@ -66,7 +66,7 @@ class AccessLogTest {
     }
 
     /** Logs a response that takes 1.25 ms. */
-    private Response logged(String path, String query, Response answer) throws Exception {
+    private Response logged(String path, String query, Response response) throws Exception {
         var request =
                 new Request(
                         "GET",
@@ -82,12 +82,12 @@ class AccessLogTest {
                         request,
                         passed -> {
                             ticker.advance(Duration.ofNanos(1_250_000));
-                            return answer;
+                            return response;
                         });
     }
 
     @Test
-    void aLineTellsAddressMethodUrlStatusBytesAndDurationBetweenTabs() throws Exception {
+    void aLineHasAddressMethodUrlStatusBytesAndDurationBetweenTabs() throws Exception {
         logged("/user", "id=7", Response.of(201, "text/plain", new byte[12]));
         logged("/user", "", Response.noContent());
         assertThat(lines)
@@ -104,9 +104,9 @@ class AccessLogTest {
 
     @Test
     void aStreamIsLoggedOnceWhenItIsComplete() throws Exception {
-        var answer = logged("/file", "", Response.download(Download.of("x", "x/y", new byte[3])));
+        var response = logged("/file", "", Response.download(Download.of("x", "x/y", new byte[3])));
         assertThat(lines).isEmpty();
-        try (var content = ((Body.Stream) answer.body()).content()) {
+        try (var content = ((Body.Stream) response.body()).content()) {
             content.readAllBytes();
             ticker.advance(Duration.ofSeconds(2));
         }

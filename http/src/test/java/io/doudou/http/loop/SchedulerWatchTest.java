@@ -38,7 +38,7 @@ class SchedulerWatchTest {
     }
 
     @Test
-    void handlersGetPlatformThreadsUntilTheseComputeToo() throws Exception {
+    void handlersGetPlatformThreadsUntilTheseAreBusyToo() throws Exception {
         // The first handlers occupy all carrier threads; later ones wait until that is noticed.
         BlockingQueue<Boolean> begun = new LinkedBlockingQueue<>();
         var isVirtual = true;

@@ -104,8 +104,8 @@ class EncodedMessagesTest {
         var shape = procedure.shape().orElseThrow();
         var argument =
                 new Value.Encoded(new Call.Encoding(digits, shape.request()), bytes(message));
-        var answered = Optional.of(new Call.Encoding(digits, shape.response()));
-        return procedure.call(call(argument, answered));
+        var responseEncoding = Optional.of(new Call.Encoding(digits, shape.response()));
+        return procedure.call(call(argument, responseEncoding));
     }
 
     private String written(Outcome outcome) {
@@ -113,7 +113,7 @@ class EncodedMessagesTest {
         return text(((Outcome.Done) outcome).value().in(digits, shape));
     }
 
-    private String answer(Filter filter, String message) throws Exception {
+    private String responseTo(Filter filter, String message) throws Exception {
         return written(call(filter, EncodedMessagesTest::twice, message));
     }
 
@@ -127,8 +127,8 @@ class EncodedMessagesTest {
 
     @Test
     void aCallAndItsResponseAreNeverJson() throws Exception {
-        assertThat(answer(NONE, "#21")).isEqualTo("#42.0");
-        assertThat(digits.detours()).isEmpty();
+        assertThat(responseTo(NONE, "#21")).isEqualTo("#42.0");
+        assertThat(digits.jsonConversions()).isEmpty();
     }
 
     @Test
@@ -143,32 +143,32 @@ class EncodedMessagesTest {
                     seen.add(content(response));
                     return response;
                 };
-        assertThat(answer(reading, "#21")).isEqualTo("#42.0");
+        assertThat(responseTo(reading, "#21")).isEqualTo("#42.0");
         assertThat(seen).containsExactly("21", "21", "42.0", "42.0");
-        assertThat(digits.detours()).containsExactly("toJson", "toJson");
+        assertThat(digits.jsonConversions()).containsExactly("toJson", "toJson");
     }
 
     @Test
     void aFilterMayPutAnotherBodyIntoARequest() throws Exception {
         Filter replacing = (request, next) -> next.handle(request.with(new Body.Bytes(bytes("5"))));
-        assertThat(answer(replacing, "#21")).isEqualTo("#10.0");
+        assertThat(responseTo(replacing, "#21")).isEqualTo("#10.0");
     }
 
     @Test
     void aFilterMayPutAnotherBodyIntoAResponse() throws Exception {
         Filter replacing = (request, next) -> next.handle(request).with(new Body.Bytes(bytes("7")));
-        assertThat(answer(replacing, "#21")).isEqualTo("#7");
-        Filter answering = (request, next) -> Response.json(NUMBER, 3.5);
-        assertThat(answer(answering, "#21")).isEqualTo("#3.5");
+        assertThat(responseTo(replacing, "#21")).isEqualTo("#7");
+        Filter responding = (request, next) -> Response.json(NUMBER, 3.5);
+        assertThat(responseTo(responding, "#21")).isEqualTo("#3.5");
         Filter emptying = (request, next) -> next.handle(request).with(Response.NO_BODY);
-        assertThat(answer(emptying, "#21")).isEqualTo("#{}");
+        assertThat(responseTo(emptying, "#21")).isEqualTo("#{}");
     }
 
     @Test
     void aHeaderOfAFilterLeavesTheMessageAsItIs() throws Exception {
         Filter naming = (request, next) -> next.handle(request).with("X-By", "me");
-        assertThat(answer(naming, "#21")).isEqualTo("#42.0");
-        assertThat(digits.detours()).isEmpty();
+        assertThat(responseTo(naming, "#21")).isEqualTo("#42.0");
+        assertThat(digits.jsonConversions()).isEmpty();
     }
 
     @Test
@@ -200,8 +200,7 @@ class EncodedMessagesTest {
     }
 
     @Test
-    void aResponseThatOnlyTheEncodingCannotSayIsJsonToFiltersAndAFaultToTheCaller()
-            throws Exception {
+    void anUnencodableResponseIsJsonToFiltersAndFailsForTheCaller() throws Exception {
         var seen = new ArrayList<String>();
         Filter reading =
                 (request, next) -> {
@@ -226,6 +225,6 @@ class EncodedMessagesTest {
         var outcome = procedure.call(call(Value.json(bytes("21")), Optional.empty()));
 
         assertThat(text(((Outcome.Done) outcome).value().json())).isEqualTo("42.0");
-        assertThat(digits.detours()).isEmpty();
+        assertThat(digits.jsonConversions()).isEmpty();
     }
 }

@@ -102,7 +102,7 @@ class BrokenResponsesTest {
             var id = "broken-" + flaw;
             client.send("GET /sized/" + flaw + " HTTP/1.1\r\nHost: x\r\nX-Request-Id: ");
             client.send(id + "\r\n\r\n");
-            assertThat(client.head().header("content-length")).isEqualTo("" + SIZE);
+            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + SIZE);
             assertThat(client.in().readAllBytes()).hasSizeLessThan(SIZE);
 
             var line = lines.await(id);
@@ -112,7 +112,7 @@ class BrokenResponsesTest {
     }
 
     @Test
-    void chunksDoNotComeToTheirEnd() throws IOException {
+    void aBrokenChunkedBodyHasNoLastChunk() throws IOException {
         try (var client = server.connect()) {
             assertThatThrownBy(() -> client.get("/endless"))
                     .isInstanceOf(IOException.class)
@@ -121,20 +121,20 @@ class BrokenResponsesTest {
     }
 
     @Test
-    void aConnectionWhoseEndIsTheEndOfTheBodyIsReset() throws IOException {
+    void aBrokenCloseDelimitedBodyResetsTheConnection() throws IOException {
         try (var client = server.connect()) {
             client.send("GET /endless HTTP/1.0\r\n\r\n");
-            assertThatThrownBy(client::answer).isInstanceOf(SocketException.class);
+            assertThatThrownBy(client::readResponse).isInstanceOf(SocketException.class);
         }
     }
 
     @Test
-    void aBodyThatIsSentAtOnceFailsBeforeItsHead() throws Exception {
+    void aSmallBodyFailsBeforeItsHeadersAreSent() throws Exception {
         try (var lines = new LogLines(FaultResponses.class);
                 var client = server.connect()) {
-            var answer = client.get("/empty");
-            assertThat(answer.status()).isEqualTo(500);
-            var line = lines.await(answer.header("x-request-id"));
+            var response = client.get("/empty");
+            assertThat(response.status()).isEqualTo(500);
+            var line = lines.await(response.header("x-request-id"));
             assertThat(line.getThrown()).hasMessageContaining("size of 0 bytes");
             assertThat(client.get("/empty").status()).isEqualTo(500);
         }

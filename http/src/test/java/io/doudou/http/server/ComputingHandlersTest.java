@@ -38,7 +38,7 @@ class ComputingHandlersTest {
                 RunningServer.of(
                         Settings.none().with(HandlerThreads.THREADS, HandlerThreads.Mode.VIRTUAL),
                         onGet("/compute", this::compute),
-                        onGet("/ask", this::ask),
+                        onGet("/ask", this::awaitReply),
                         onGet("/quick", request -> Response.noContent()));
     }
 
@@ -57,7 +57,7 @@ class ComputingHandlersTest {
         return Response.noContent();
     }
 
-    private Response ask(Request request) throws InterruptedException {
+    private Response awaitReply(Request request) throws InterruptedException {
         reply.await();
         return Response.noContent();
     }
@@ -72,7 +72,7 @@ class ComputingHandlersTest {
             assertThat(server.connect().get("/quick").status()).isEqualTo(204);
         }
         reply.countDown();
-        assertThat(waiting.answer().status()).isEqualTo(204);
+        assertThat(waiting.readResponse().status()).isEqualTo(204);
     }
 
     private void computeOnAllCores() throws Exception {
@@ -94,7 +94,7 @@ class ComputingHandlersTest {
     void theTimeLimitOfAHandlerThatComputesEndsAllTheSame() throws Exception {
         var client = server.connect();
         client.send("GET /compute HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 100\r\n\r\n");
-        assertThat(client.answer().status()).isEqualTo(504);
+        assertThat(client.readResponse().status()).isEqualTo(504);
         assertThat(client.get("/quick").status()).isEqualTo(204);
     }
 
@@ -111,7 +111,7 @@ class ComputingHandlersTest {
                 var client = small.connect();
 
                 client.send("GET /quick HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-                status = client.answer().status();
+                status = client.readResponse().status();
             }
             isOver = true;
         }

@@ -40,14 +40,14 @@ class ConnectionAgeTest {
 
     @Test
     void clientsThatIgnoreConnectionCloseKeepTheirConnections() throws IOException {
-        try (var server = RunningServer.speaking(OLD_AT_ONCE, new Deaf());
+        try (var server = RunningServer.withProtocols(OLD_AT_ONCE, new NonReconnectingProtocol());
                 var client = server.connect()) {
             assertThat(client.post("/", "application/json", "{}").header("connection")).isEmpty();
         }
     }
 
     /** A protocol whose clients ignore the headers of a response. */
-    private static final class Deaf implements Protocol.Server {
+    private static final class NonReconnectingProtocol implements Protocol.Server {
 
         @Override
         public Protocol.Admission admit(Head head) {
@@ -66,7 +66,7 @@ class ConnectionAgeTest {
     }
 
     @Test
-    void theClientOfAnOldHttp2ConnectionIsToldAndLosesNoRequestThatIsOnItsWay() throws IOException {
+    void anOldHttp2ConnectionGetsGoAwayAndLosesNoRequestInFlight() throws IOException {
         try (var server = RunningServer.of(OLD_AT_ONCE, HELLO);
                 var client = new RawHttp2(server.port())) {
             assertThat(lastStream(client.next(RawHttp2.GOAWAY))).isEqualTo(Integer.MAX_VALUE);

@@ -41,8 +41,8 @@ class DirectResponsesTest {
                 // The loop may read the next request before or after the response is sent.
                 mayEnd.release();
                 client.send("GET /quick HTTP/1.1\r\nHost: x\r\n\r\n");
-                assertThat(client.answer().text()).isEqualTo("slow");
-                assertThat(client.answer().text()).isEqualTo("quick");
+                assertThat(client.readResponse().text()).isEqualTo("slow");
+                assertThat(client.readResponse().text()).isEqualTo("quick");
             }
         }
     }
@@ -69,7 +69,7 @@ class DirectResponsesTest {
 
     private static void readAll(RawClient client, int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            assertThat(client.answer().text()).isEqualTo(i + PADDING);
+            assertThat(client.readResponse().text()).isEqualTo(i + PADDING);
         }
     }
 }

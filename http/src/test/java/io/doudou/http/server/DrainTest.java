@@ -43,12 +43,12 @@ class DrainTest {
             busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
             running.await();
             var drained = server.drain(Duration.ofSeconds(10));
-            assertThat(idle.isDismissed()).isTrue();
+            assertThat(idle.isClosedWith408()).isTrue();
             assertThatThrownBy(server::connect).isInstanceOf(IOException.class);
             go.countDown();
-            var answer = busy.answer();
-            assertThat(answer.text()).isEqualTo("done");
-            assertThat(answer.header("connection")).isEqualTo("close");
+            var response = busy.readResponse();
+            assertThat(response.text()).isEqualTo("done");
+            assertThat(response.header("connection")).isEqualTo("close");
             assertThat(busy.isClosed()).isTrue();
             assertThat(drained.get()).isTrue();
         }
@@ -67,7 +67,7 @@ class DrainTest {
                 var drained = server.drain(Duration.ofSeconds(10));
                 eventually(() -> isRefused(server));
                 assertThat(fresh.get("/hello").text()).isEqualTo("hello");
-                assertThat(unused.isDismissed()).isTrue();
+                assertThat(unused.isClosedWith408()).isTrue();
                 go.countDown();
                 assertThat(drained.get()).isTrue();
             }
@@ -139,13 +139,13 @@ class DrainTest {
         try (var server = RunningServer.of(settings, hello)) {
             var closed = 0;
             for (int i = 0; i < 20; i++) {
-                closed += answers(server.connect()) ? 0 : 1;
+                closed += responds(server.connect()) ? 0 : 1;
             }
             assertThat(closed).isGreaterThan(10);
         }
     }
 
-    private static boolean answers(RawClient client) {
+    private static boolean responds(RawClient client) {
         try {
             return client.get("/hello").status() == 200;
         } catch (IOException closed) {

@@ -73,11 +73,11 @@ class FiltersTest {
                         new ByteArrayInputStream(bytes)));
     }
 
-    private static RawClient.Answer get(String path, String... headers) throws IOException {
+    private static RawClient.RawResponse get(String path, String... headers) throws IOException {
         try (var client = server.connect()) {
             var lines = String.join("\r\n", headers) + (headers.length == 0 ? "" : "\r\n");
             return client.send("GET " + path + " HTTP/1.1\r\nHost: x\r\n" + lines + "\r\n")
-                    .answer();
+                    .readResponse();
         }
     }
 
@@ -105,8 +105,8 @@ class FiltersTest {
 
     @Test
     void traceAndMetadataTravelInTheScope() throws IOException {
-        var answer = get("/scope", "traceparent: 00-ab-cd-01", "baggage: Tenant=a%20b");
-        assertThat(answer.text()).endsWith(" 00-ab-cd-01 {Tenant=a b} true");
+        var response = get("/scope", "traceparent: 00-ab-cd-01", "baggage: Tenant=a%20b");
+        assertThat(response.text()).endsWith(" 00-ab-cd-01 {Tenant=a b} true");
     }
 
     @Test
@@ -150,7 +150,7 @@ class FiltersTest {
     }
 
     @Test
-    void redirectsBeginWithWhatTrustedProxiesHaveCutOff() throws IOException {
+    void redirectsIncludeTheForwardedPrefix() throws IOException {
         assertThat(get("/remote/", "X-Forwarded-Prefix: /shop").header("location"))
                 .isEqualTo("/shop/remote");
         assertThat(get("/remote/", "X-Forwarded-Prefix: /a/, /b").header("location"))
@@ -167,7 +167,7 @@ class FiltersTest {
         try (var other = RunningServer.of(remote);
                 var client = other.connect()) {
             client.send("GET /remote HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: 1.2.3.4\r\n\r\n");
-            assertThat(client.answer().text()).isEqualTo("127.0.0.1");
+            assertThat(client.readResponse().text()).isEqualTo("127.0.0.1");
         }
     }
 
@@ -185,9 +185,9 @@ class FiltersTest {
     @Test
     void brotliIsPreferred() throws IOException {
         Brotli4jLoader.ensureAvailability();
-        var answer = get("/long", "Accept-Encoding: gzip, deflate, br");
-        assertThat(answer.header("content-encoding")).isEqualTo("br");
-        var content = Decoder.decompress(answer.body()).getDecompressedData();
+        var response = get("/long", "Accept-Encoding: gzip, deflate, br");
+        assertThat(response.header("content-encoding")).isEqualTo("br");
+        var content = Decoder.decompress(response.body()).getDecompressedData();
         assertThat(new String(content, StandardCharsets.UTF_8)).isEqualTo(LONG_TEXT);
         assertThat(get("/long", "Accept-Encoding: br;q=0.1, gzip").header("content-encoding"))
                 .isEqualTo("gzip");
@@ -195,9 +195,9 @@ class FiltersTest {
 
     @Test
     void streamsAreCompressedWhileTheyPass() throws IOException {
-        var answer = get("/stream", "Accept-Encoding: gzip");
-        assertThat(answer.header("transfer-encoding")).isEqualTo("chunked");
-        assertThat(unzip(answer.body())).isEqualTo(LONG_TEXT);
+        var response = get("/stream", "Accept-Encoding: gzip");
+        assertThat(response.header("transfer-encoding")).isEqualTo("chunked");
+        assertThat(unzip(response.body())).isEqualTo(LONG_TEXT);
         assertThat(get("/stream").text()).isEqualTo(LONG_TEXT);
     }
 
@@ -223,18 +223,18 @@ class FiltersTest {
     @Test
     void aPreflightListsTheMethodsOfThePath() throws IOException {
         try (var client = server.connect()) {
-            var answer =
+            var response =
                     client.send(
                                     "OPTIONS /short HTTP/1.1\r\nHost: x\r\n"
                                             + "Origin: https://shop.example\r\n"
                                             + "Access-Control-Request-Method: GET\r\n"
                                             + "Access-Control-Request-Headers: x-a, x-b\r\n\r\n")
-                            .answer();
-            assertThat(answer.status()).isEqualTo(204);
-            assertThat(answer.header("access-control-allow-methods"))
+                            .readResponse();
+            assertThat(response.status()).isEqualTo(204);
+            assertThat(response.header("access-control-allow-methods"))
                     .isEqualTo("GET, HEAD, OPTIONS");
-            assertThat(answer.header("access-control-allow-headers")).isEqualTo("x-a, x-b");
-            assertThat(answer.header("access-control-max-age")).isEqualTo("600");
+            assertThat(response.header("access-control-allow-headers")).isEqualTo("x-a, x-b");
+            assertThat(response.header("access-control-max-age")).isEqualTo("600");
         }
     }
 
@@ -253,11 +253,11 @@ class FiltersTest {
     void aHandlerThatTimesOutIsInterruptedAndTheClientGets504() throws Exception {
         var settings = Settings.none().with(HttpOptions.REQUEST_TIMEOUT, Duration.ofMillis(100));
         var stuck = new StuckHandler();
-        try (var hasty = RunningServer.of(settings, onGet("/stuck", stuck));
-                var client = hasty.connect()) {
-            var answer = client.get("/stuck");
-            assertThat(answer.status()).isEqualTo(504);
-            assertThat(answer.text()).contains(answer.header("x-request-id"));
+        try (var shortTimeout = RunningServer.of(settings, onGet("/stuck", stuck));
+                var client = shortTimeout.connect()) {
+            var response = client.get("/stuck");
+            assertThat(response.status()).isEqualTo(504);
+            assertThat(response.text()).contains(response.header("x-request-id"));
             stuck.awaitInterrupt();
             assertThat(client.get("/nowhere").status()).isEqualTo(404);
         }
@@ -265,10 +265,10 @@ class FiltersTest {
 
     @Test
     void theCallerMayShortenItsDeadline() throws IOException {
-        try (var patient = RunningServer.of(onGet("/stuck", new StuckHandler()));
-                var client = patient.connect()) {
+        try (var longTimeout = RunningServer.of(onGet("/stuck", new StuckHandler()));
+                var client = longTimeout.connect()) {
             client.send("GET /stuck HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-            assertThat(client.answer().status()).isEqualTo(504);
+            assertThat(client.readResponse().status()).isEqualTo(504);
         }
     }
 }

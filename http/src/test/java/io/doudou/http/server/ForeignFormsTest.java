@@ -79,14 +79,14 @@ class ForeignFormsTest {
         }
     }
 
-    private static RawClient.Answer post(String path, String headers, byte[] body)
+    private static RawClient.RawResponse post(String path, String headers, byte[] body)
             throws IOException {
         try (var client = server.connect()) {
             client.send(
                     "POST %s HTTP/1.1\r\nHost: x\r\n%sContent-Length: %d\r\n\r\n"
                             .formatted(path, headers, body.length));
             client.send(body);
-            return client.answer();
+            return client.readResponse();
         }
     }
 
@@ -128,8 +128,8 @@ class ForeignFormsTest {
         var type = "Content-Type: multipart/form-data; boundary=XX\r\n";
         assertThat(post("/upload", type, bytes(body)).text())
                 .isEqualTo("[1] null null null null 2");
-        var packed = type + "Content-Encoding: gzip\r\n";
-        assertThat(post("/upload", packed, gzip(bytes(body))).text()).endsWith(" 2");
+        var gzipHeaders = type + "Content-Encoding: gzip\r\n";
+        assertThat(post("/upload", gzipHeaders, gzip(bytes(body))).text()).endsWith(" 2");
     }
 
     /** {@code fetch(url, {method: 'POST', body: new FormData(form)})} sends that. */
@@ -154,9 +154,9 @@ class ForeignFormsTest {
     @Test
     void aMissingLoginIsReported() throws IOException {
         try (var client = server.connect()) {
-            var answer = client.get("/mine");
-            assertThat(answer.status()).isEqualTo(401);
-            assertThat(answer.header("www-authenticate")).isEqualTo("Bearer");
+            var response = client.get("/mine");
+            assertThat(response.status()).isEqualTo(401);
+            assertThat(response.header("www-authenticate")).isEqualTo("Bearer");
         }
     }
 
@@ -178,10 +178,10 @@ class ForeignFormsTest {
     @Test
     void anUnsupportedCompressionIsRefusedWithAReason() throws IOException {
         var brotli = "Content-Type: application/json\r\nContent-Encoding: br\r\n";
-        var answer = post("/raw", brotli, bytes("{}"));
-        assertThat(answer.status()).isEqualTo(415);
-        assertThat(answer.header("accept-encoding")).isEqualTo("gzip");
-        assertThat(answer.text()).contains("compressed with gzip only");
+        var response = post("/raw", brotli, bytes("{}"));
+        assertThat(response.status()).isEqualTo(415);
+        assertThat(response.header("accept-encoding")).isEqualTo("gzip");
+        assertThat(response.text()).contains("compressed with gzip only");
         var gzip = "Content-Type: application/json\r\nContent-Encoding: gzip\r\n";
         assertThat(post("/raw", gzip, bytes("{}")).status()).isEqualTo(400);
         var half = Arrays.copyOf(gzip(bytes("{\"id\":1}")), 15);

@@ -35,12 +35,12 @@ class FramingTest {
     };
 
     /** A request and the body that belongs to it. */
-    private record Ask(String method, String path, int size) {
+    private record TestRequest(String method, String path, int size) {
 
-        static Ask random(Random random) {
+        static TestRequest random(Random random) {
             var paths = new String[] {"/whole", "/sized", "/open", "/none", "/fault"};
             var method = random.nextInt(5) == 0 ? "HEAD" : "GET";
-            return new Ask(
+            return new TestRequest(
                     method,
                     paths[random.nextInt(paths.length)],
                     SIZES[random.nextInt(SIZES.length)]);
@@ -51,14 +51,14 @@ class FramingTest {
         }
 
         void check(RawClient client) throws IOException {
-            var answer = method.equals("HEAD") ? client.head() : client.answer();
+            var response = method.equals("HEAD") ? client.readHeaders() : client.readResponse();
             switch (path) {
-                case "/none" -> assertThat(answer.status()).isEqualTo(204);
-                case "/fault" -> assertThat(answer.status()).isEqualTo(409);
+                case "/none" -> assertThat(response.status()).isEqualTo(204);
+                case "/fault" -> assertThat(response.status()).isEqualTo(409);
                 default -> {
-                    assertThat(answer.status()).isEqualTo(200);
+                    assertThat(response.status()).isEqualTo(200);
                     var length = method.equals("HEAD") ? 0 : size;
-                    assertThat(answer.body()).isEqualTo(new byte[length]);
+                    assertThat(response.body()).isEqualTo(new byte[length]);
                 }
             }
         }
@@ -91,9 +91,9 @@ class FramingTest {
         try (var server = start();
                 var client = server.connect()) {
             for (int i = 0; i < REQUESTS; i++) {
-                var ask = Ask.random(random);
-                client.send(ask.text());
-                ask.check(client);
+                var request = TestRequest.random(random);
+                client.send(request.text());
+                request.check(client);
             }
         }
     }
@@ -104,15 +104,15 @@ class FramingTest {
         try (var server = start();
                 var client = server.connect()) {
             for (int round = 0; round < REQUESTS / 10; round++) {
-                var asks = new ArrayList<Ask>();
+                var requests = new ArrayList<TestRequest>();
                 var text = new StringBuilder();
                 for (int i = 0; i < 10; i++) {
-                    asks.add(Ask.random(random));
-                    text.append(asks.getLast().text());
+                    requests.add(TestRequest.random(random));
+                    text.append(requests.getLast().text());
                 }
                 client.send(text.toString());
-                for (var ask : asks) {
-                    ask.check(client);
+                for (var request : requests) {
+                    request.check(client);
                 }
             }
         }
@@ -126,12 +126,12 @@ class FramingTest {
                         "/late",
                         request -> {
                             awaitInterrupt();
-                            return download(OptionalLong.of(100_000), told(closed));
+                            return download(OptionalLong.of(100_000), reportingClose(closed));
                         });
         try (var server = RunningServer.of(Settings.none(), late);
                 var client = server.connect()) {
             client.send("GET /late HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-            assertThat(client.answer().status()).isEqualTo(504);
+            assertThat(client.readResponse().status()).isEqualTo(504);
             closed.join();
             // Twice, because the first response may overtake late bytes from the handler.
             assertThat(client.get("/nowhere").statusLine()).isEqualTo("HTTP/1.1 404 Not Found");
@@ -147,7 +147,7 @@ class FramingTest {
         }
     }
 
-    private static InputStream told(CompletableFuture<Boolean> closed) {
+    private static InputStream reportingClose(CompletableFuture<Boolean> closed) {
         return new ByteArrayInputStream(new byte[100_000]) {
             @Override
             public void close() {

@@ -49,12 +49,12 @@ class HostileHttp1Test {
     /** Sends a request and another one behind it; the second must not be looked at. */
     private static void assertRefused(String request, int status) throws IOException {
         try (var client = server.connect()) {
-            var answer = client.send(request + GOOD).answer();
-            assertThat(answer.status()).describedAs(request).isEqualTo(status);
-            assertThat(answer.statusLine()).startsWith("HTTP/1.1 ");
-            assertThat(answer.header("connection")).isEqualTo("close");
-            assertThat(answer.header("content-type")).isEqualTo("application/problem+json");
-            assertThat(answer.header("x-request-id")).isNotEmpty();
+            var response = client.send(request + GOOD).readResponse();
+            assertThat(response.status()).describedAs(request).isEqualTo(status);
+            assertThat(response.statusLine()).startsWith("HTTP/1.1 ");
+            assertThat(response.header("connection")).isEqualTo("close");
+            assertThat(response.header("content-type")).isEqualTo("application/problem+json");
+            assertThat(response.header("x-request-id")).isNotEmpty();
             assertThat(client.isClosed()).describedAs(request).isTrue();
         }
     }
@@ -76,7 +76,7 @@ class HostileHttp1Test {
     void usualHostsAreAccepted(String host) throws IOException {
         try (var client = server.connect()) {
             client.send("GET /hello HTTP/1.1\r\nHost: " + host + "\r\n\r\n");
-            assertThat(client.answer().status()).isEqualTo(200);
+            assertThat(client.readResponse().status()).isEqualTo(200);
         }
     }
 
@@ -135,7 +135,7 @@ class HostileHttp1Test {
                     POST
                             + "Transfer-Encoding: Chunked\r\n\r\n"
                             + "A;x=y\r\n[1, 2, 3, \r\n02\r\n4]\r\n0\r\nX-Sum: 1\r\n\r\n");
-            assertThat(client.answer().text()).isEqualTo("[1, 2, 3, 4]");
+            assertThat(client.readResponse().text()).isEqualTo("[1, 2, 3, 4]");
             assertThat(client.get("/hello").status()).isEqualTo(200);
         }
     }
@@ -181,9 +181,9 @@ class HostileHttp1Test {
             })
     void aBrokenRequestLineIsRefused(String line, int status) throws IOException {
         try (var client = server.connect()) {
-            var answer = client.send(line + "\r\nHost: x\r\n\r\n").answer();
-            assertThat(answer.status()).isEqualTo(status);
-            assertThat(answer.statusLine()).startsWith("HTTP/1.1 ");
+            var response = client.send(line + "\r\nHost: x\r\n\r\n").readResponse();
+            assertThat(response.status()).isEqualTo(status);
+            assertThat(response.statusLine()).startsWith("HTTP/1.1 ");
         }
     }
 
@@ -199,7 +199,7 @@ class HostileHttp1Test {
     void connectionIsAList() throws IOException {
         try (var client = server.connect()) {
             client.send("GET /hello HTTP/1.1\r\nHost: x\r\nConnection: keep-alive, close\r\n\r\n");
-            assertThat(client.answer().header("connection")).isEqualTo("close");
+            assertThat(client.readResponse().header("connection")).isEqualTo("close");
             assertThat(client.isClosed()).isTrue();
         }
     }
@@ -208,9 +208,9 @@ class HostileHttp1Test {
     void http10IsClosedUnlessItAsksToStay() throws IOException {
         try (var client = server.connect()) {
             client.send("GET /hello HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            assertThat(client.answer().header("connection")).isEqualTo("keep-alive");
+            assertThat(client.readResponse().header("connection")).isEqualTo("keep-alive");
             client.send("GET /hello HTTP/1.0\r\n\r\n");
-            assertThat(client.answer().header("connection")).isEqualTo("close");
+            assertThat(client.readResponse().header("connection")).isEqualTo("close");
             assertThat(client.isClosed()).isTrue();
         }
     }
@@ -218,8 +218,8 @@ class HostileHttp1Test {
     @Test
     void oneEmptyLineBeforeARequestIsSkipped() throws IOException {
         try (var client = server.connect()) {
-            assertThat(client.send("\r\n" + GOOD).answer().status()).isEqualTo(200);
-            assertThat(client.send("\r\n" + GOOD).answer().status()).isEqualTo(200);
+            assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
+            assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
         }
         assertRefused("\r\n\r\n", 400);
     }
@@ -240,15 +240,15 @@ class HostileHttp1Test {
 
     @Test
     void aBodyAboveTheLimitIsRefusedBeforeItIsSent() throws IOException {
-        var head = POST + "Expect: 100-continue\r\nContent-Length: ";
+        var headers = POST + "Expect: 100-continue\r\nContent-Length: ";
         try (var client = server.connect()) {
-            var answer = client.send(head + "1001\r\n\r\n").answer();
-            assertThat(answer.status()).isEqualTo(413);
+            var response = client.send(headers + "1001\r\n\r\n").readResponse();
+            assertThat(response.status()).isEqualTo(413);
             assertThat(client.isClosed()).isTrue();
         }
         try (var client = server.connect()) {
-            assertThat(client.send(head + "3\r\n\r\n").answer().status()).isEqualTo(100);
-            assertThat(client.send("[1]").answer().text()).isEqualTo("[1]");
+            assertThat(client.send(headers + "3\r\n\r\n").readResponse().status()).isEqualTo(100);
+            assertThat(client.send("[1]").readResponse().text()).isEqualTo("[1]");
             assertThat(client.get("/hello").status()).isEqualTo(200);
         }
     }
@@ -258,12 +258,12 @@ class HostileHttp1Test {
         var rest = "\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n";
         try (var client = server.connect()) {
             client.send("POST /nowhere HTTP/1.1\r\nHost: x" + rest);
-            assertThat(client.answer().status()).isEqualTo(404);
+            assertThat(client.readResponse().status()).isEqualTo(404);
             assertThat(client.isClosed()).isTrue();
         }
         try (var client = server.connect()) {
             client.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain" + rest);
-            assertThat(client.answer().status()).isEqualTo(415);
+            assertThat(client.readResponse().status()).isEqualTo(415);
             assertThat(client.isClosed()).isTrue();
         }
         assertRefused("POST /echo HTTP/1.1\r\nHost: x\r\nExpect: 200-ok\r\n\r\n", 417);
@@ -271,9 +271,9 @@ class HostileHttp1Test {
 
     @Test
     void aChunkedBodyAboveTheLimitIsRefused() throws IOException {
-        var head = POST + "Transfer-Encoding: chunked\r\n\r\n";
+        var headers = POST + "Transfer-Encoding: chunked\r\n\r\n";
         var chunk = "100\r\n" + "1".repeat(256) + "\r\n";
-        assertRefused(head + chunk.repeat(4), 413);
+        assertRefused(headers + chunk.repeat(4), 413);
     }
 
     @Test
@@ -288,8 +288,8 @@ class HostileHttp1Test {
     void aSmallUnreadBodyIsDiscarded() throws IOException {
         try (var client = server.connect()) {
             var request = "GET /hello HTTP/1.1\r\nHost: x\r\nContent-Length: 7\r\n\r\nignored";
-            assertThat(client.send(request + GOOD).answer().status()).isEqualTo(200);
-            assertThat(client.answer().status()).isEqualTo(200);
+            assertThat(client.send(request + GOOD).readResponse().status()).isEqualTo(200);
+            assertThat(client.readResponse().status()).isEqualTo(200);
             assertThat(client.post("/nowhere", "text/plain", "x").status()).isEqualTo(404);
             assertThat(client.get("/hello").status()).isEqualTo(200);
         }
@@ -305,8 +305,8 @@ class HostileHttp1Test {
             }
             client.send(all.toString());
             for (int i = 0; i < 100; i++) {
-                assertThat(client.answer().text()).isEqualTo("" + i % 10);
-                assertThat(client.answer().text()).isEqualTo("hello");
+                assertThat(client.readResponse().text()).isEqualTo("" + i % 10);
+                assertThat(client.readResponse().text()).isEqualTo("hello");
             }
         }
     }
@@ -315,9 +315,9 @@ class HostileHttp1Test {
     @ValueSource(strings = {"/%", "/%zz", "/%a", "/hello%", "/hello/%ff", "/x%00", "/%c0%af"})
     void brokenPercentEncodingIsRefused(String target) throws IOException {
         try (var client = server.connect()) {
-            var answer = client.get(target);
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.text()).contains("encoding.broken");
+            var response = client.get(target);
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.text()).contains("encoding.broken");
         }
     }
 
@@ -327,7 +327,7 @@ class HostileHttp1Test {
             for (var octet : GOOD.toCharArray()) {
                 client.send("" + octet);
             }
-            assertThat(client.answer().status()).isEqualTo(200);
+            assertThat(client.readResponse().status()).isEqualTo(200);
         }
     }
 
@@ -342,21 +342,21 @@ class HostileHttp1Test {
                         .with(HttpOptions.IDLE_TIMEOUT, brief);
         var echo = onPost("/echo", RunningServer::echo);
         var clock = new PausedTicker();
-        try (var hasty = RunningServer.of(clock, settings, echo.consuming(MediaType.JSON));
-                var silent = hasty.connect();
-                var slow = hasty.connect();
-                var half = hasty.connect();
-                var idle = hasty.connect()) {
+        try (var shortTimeout = RunningServer.of(clock, settings, echo.consuming(MediaType.JSON));
+                var silent = shortTimeout.connect();
+                var slow = shortTimeout.connect();
+                var half = shortTimeout.connect();
+                var idle = shortTimeout.connect()) {
             slow.send("GET /hello HT");
             half.send(POST + "Content-Length: 10\r\n\r\n12");
             idle.get("/nowhere");
             clock.resume();
-            assertThat(silent.isDismissed()).isTrue();
-            assertThat(slow.answer().status()).isEqualTo(408);
+            assertThat(silent.isClosedWith408()).isTrue();
+            assertThat(slow.readResponse().status()).isEqualTo(408);
             assertThat(slow.isClosed()).isTrue();
-            assertThat(half.answer().status()).isEqualTo(408);
+            assertThat(half.readResponse().status()).isEqualTo(408);
             assertThat(half.isClosed()).isTrue();
-            assertThat(idle.isDismissed()).isTrue();
+            assertThat(idle.isClosedWith408()).isTrue();
         }
     }
 
@@ -366,13 +366,13 @@ class HostileHttp1Test {
         var settings = Settings.none().with(HttpOptions.READ_TIMEOUT, Duration.ofMillis(500));
         var echo = onPost("/echo", RunningServer::echo);
         var length = 1_000_000;
-        try (var hasty = RunningServer.of(settings, echo.consuming(MediaType.JSON));
-                var client = hasty.connect()) {
+        try (var shortTimeout = RunningServer.of(settings, echo.consuming(MediaType.JSON));
+                var client = shortTimeout.connect()) {
             client.send(POST + "Content-Length: " + length + "\r\n\r\n");
             for (int i = 0; i < length && client.in().available() == 0; i++) {
                 client.send("1");
             }
-            assertThat(client.answer().status()).isEqualTo(408);
+            assertThat(client.readResponse().status()).isEqualTo(408);
         }
     }
 }

@@ -141,7 +141,7 @@ class Http2ErrorsTest {
     }
 
     @Test
-    void trailersBehindAnEarlyResponseAreNoSecondRequest() throws IOException {
+    void trailersAfterAnEarlyResponseAreNotASecondRequest() throws IOException {
         client.post(1, 0, "/count");
         assertThat(client.next(RawHttp2.DATA).text()).contains("content-type");
         client.request(1, RawHttp2.END_STREAM, "x-sum", "1");
@@ -150,7 +150,7 @@ class Http2ErrorsTest {
     }
 
     @Test
-    void onlyOptionsAsksForTheServerAsAWhole() throws IOException {
+    void theAsteriskTargetIsOnlyForOptions() throws IOException {
         client.get(1, "*");
         assertThat(client.next(RawHttp2.DATA).text()).contains("request.malformed");
     }
@@ -166,7 +166,7 @@ class Http2ErrorsTest {
     @Test
     void aDefectIsAnErrorInTheLogAndEndsTheStream() throws IOException {
         try (var log = new LogLines(Http2Stream.class)) {
-            server.server.answerWith(server.parts.with(null));
+            server.server.replaceParts(server.parts.with(null));
             client.get(1, "/hello");
             assertThat(client.next(RawHttp2.RST_STREAM).code())
                     .isEqualTo(Http2Error.INTERNAL_ERROR.code());

@@ -31,7 +31,7 @@ class Http2SlowReadersTest {
     /** The initial flow-control window of a stream, and the size of one frame. */
     private static final int WINDOW = (64 << 10) - 1;
 
-    private static final int PIECE = 16 << 10;
+    private static final int FRAME_BYTES = 16 << 10;
 
     private static final long SIZE = 8 << 20;
 
@@ -139,9 +139,9 @@ class Http2SlowReadersTest {
                     .isEqualTo(Http2Error.REFUSED_STREAM.code());
             waiting.countDown();
             // The responses come in any order. This times out if stream 1 gets none.
-            var answered = second.next(RawHttp2.HEADERS).stream();
-            while (answered != 1) {
-                answered = second.next(RawHttp2.HEADERS).stream();
+            var respondedStream = second.next(RawHttp2.HEADERS).stream();
+            while (respondedStream != 1) {
+                respondedStream = second.next(RawHttp2.HEADERS).stream();
             }
         }
     }
@@ -185,9 +185,9 @@ class Http2SlowReadersTest {
                 "application/octet-stream",
                 "content-length",
                 "" + WINDOW);
-        for (int sent = 0; sent < WINDOW; sent += PIECE) {
-            var isLast = sent + PIECE >= WINDOW;
-            var piece = new byte[Math.min(PIECE, WINDOW - sent)];
+        for (int sent = 0; sent < WINDOW; sent += FRAME_BYTES) {
+            var isLast = sent + FRAME_BYTES >= WINDOW;
+            var piece = new byte[Math.min(FRAME_BYTES, WINDOW - sent)];
             client.frame(RawHttp2.DATA, isLast ? RawHttp2.END_STREAM : 0, stream, piece);
         }
     }

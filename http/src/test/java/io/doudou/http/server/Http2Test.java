@@ -80,11 +80,11 @@ class Http2Test {
 
     @Test
     void requestsOverTlsChooseHttp2() throws Exception {
-        var answer = http2.send(to("/hello?a=b").build(), BodyHandlers.ofString());
-        assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
-        assertThat(answer.body()).isEqualTo("hello a=b");
-        assertThat(answer.headers().firstValue("date")).isPresent();
-        assertThat(answer.headers().firstValue("x-request-id")).isPresent();
+        var response = http2.send(to("/hello?a=b").build(), BodyHandlers.ofString());
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.body()).isEqualTo("hello a=b");
+        assertThat(response.headers().firstValue("date")).isPresent();
+        assertThat(response.headers().firstValue("x-request-id")).isPresent();
         var host = http2.send(to("/host").build(), BodyHandlers.ofString());
         assertThat(host.body()).isEqualTo("localhost:" + server.server.port());
         assertThat(server.server.address()).startsWith("https://127.0.0.1:");
@@ -97,22 +97,22 @@ class Http2Test {
                         .version(HttpClient.Version.HTTP_1_1)
                         .sslContext(NodeKeys.trusting(NodeKeys.local()))
                         .build()) {
-            var answer = http1.send(to("/hello").build(), BodyHandlers.ofString());
-            assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
-            assertThat(answer.body()).isEqualTo("hello ");
+            var response = http1.send(to("/hello").build(), BodyHandlers.ofString());
+            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
+            assertThat(response.body()).isEqualTo("hello ");
         }
     }
 
     @Test
     void manyRequestsShareAConnection() {
-        var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+        var responses = new ArrayList<CompletableFuture<HttpResponse<String>>>();
         for (int i = 0; i < 80; i++) {
             var request = to("/echo").header("Content-Type", "application/json");
             request.POST(HttpRequest.BodyPublishers.ofString("" + i));
-            answers.add(http2.sendAsync(request.build(), BodyHandlers.ofString()));
+            responses.add(http2.sendAsync(request.build(), BodyHandlers.ofString()));
         }
-        for (int i = 0; i < answers.size(); i++) {
-            assertThat(answers.get(i).join().body()).isEqualTo("" + i);
+        for (int i = 0; i < responses.size(); i++) {
+            assertThat(responses.get(i).join().body()).isEqualTo("" + i);
         }
     }
 
@@ -133,9 +133,9 @@ class Http2Test {
     @Test
     void headHasNoBody() throws Exception {
         var head = to("/large").method("HEAD", HttpRequest.BodyPublishers.noBody()).build();
-        var answer = http2.send(head, BodyHandlers.ofByteArray());
-        assertThat(answer.headers().firstValueAsLong("content-length")).hasValue(LARGE.length);
-        assertThat(answer.body()).isEmpty();
+        var response = http2.send(head, BodyHandlers.ofByteArray());
+        assertThat(response.headers().firstValueAsLong("content-length")).hasValue(LARGE.length);
+        assertThat(response.body()).isEmpty();
     }
 
     @Test
@@ -230,7 +230,7 @@ class Http2Test {
             client.send(
                     "GET /hello HTTP/1.1\r\nHost: x\r\nConnection: Upgrade, HTTP2-Settings\r\n"
                             + "Upgrade: h2c\r\nHTTP2-Settings: ####\r\n\r\n");
-            assertThat(client.answer().text()).isEqualTo("hello ");
+            assertThat(client.readResponse().text()).isEqualTo("hello ");
         }
     }
 

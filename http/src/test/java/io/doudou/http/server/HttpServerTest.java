@@ -64,21 +64,21 @@ class HttpServerTest {
     @Test
     void aFaultBecomesAProblemDocument() throws IOException {
         try (var client = server.connect()) {
-            var answer = client.get("/fault");
-            assertThat(answer.status()).isEqualTo(409);
-            assertThat(answer.header("content-type")).isEqualTo("application/problem+json");
-            assertThat(answer.text()).contains("\"code\":\"user.taken\"");
+            var response = client.get("/fault");
+            assertThat(response.status()).isEqualTo(409);
+            assertThat(response.header("content-type")).isEqualTo("application/problem+json");
+            assertThat(response.text()).contains("\"code\":\"user.taken\"");
         }
     }
 
     @Test
     @DisplayName("spec 20.16: a handler that throws is a 500, and the server goes on")
-    void aHandlerThatThrowsTellsNothingButTheRequestId() throws IOException {
+    void aHandlerThatThrowsRevealsOnlyTheRequestId() throws IOException {
         try (var client = server.connect()) {
-            var answer = client.get("/broken");
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.text()).doesNotContain("secret");
-            assertThat(answer.text()).contains(answer.header("x-request-id"));
+            var response = client.get("/broken");
+            assertThat(response.status()).isEqualTo(500);
+            assertThat(response.text()).doesNotContain("secret");
+            assertThat(response.text()).contains(response.header("x-request-id"));
             assertThat(client.get("/hello").status()).isEqualTo(200);
         }
     }
@@ -88,7 +88,7 @@ class HttpServerTest {
         try (var lines = new LogLines(Http1Connection.class);
                 var other = RunningServer.of();
                 var client = other.connect()) {
-            other.server.answerWith(other.parts.with(null)); // Makes routing throw.
+            other.server.replaceParts(other.parts.with(null)); // Makes routing throw.
             client.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(client.isClosed()).isTrue();
 

@@ -25,17 +25,17 @@ class IdleConnectionsTest {
     }
 
     @Test
-    void idleConnectionsMakeRoomWhenFewPlacesAreLeft() {
+    void theIdleTimeoutShrinksNearTheConnectionLimit() {
         var max = Duration.ofMinutes(10).toNanos();
         var budget = new MemoryBudget("GDD_HTTP_MEMORY_BYTES_MAX", 1000, Ticker.system());
         try (var engine = Engine.start()) {
             var loop = (EventLoop) engine.loops().iterator().next();
-            var shared = new ServerLoop(loop, Ticker.system(), Duration.ofSeconds(1), 100);
+            var serverLoop = new ServerLoop(loop, Ticker.system(), Duration.ofSeconds(1), 100);
             var limits = new ArrayList<Duration>();
             for (int i = 1; i <= 100; i++) {
-                shared.add(new Idle());
+                serverLoop.add(new Idle());
                 if (i % 25 == 0) {
-                    limits.add(Duration.ofNanos(shared.idleNanos(max, budget)));
+                    limits.add(Duration.ofNanos(serverLoop.idleNanos(max, budget)));
                 }
             }
             assertThat(limits)
@@ -44,22 +44,22 @@ class IdleConnectionsTest {
                             Duration.ofMinutes(10),
                             Duration.ofMinutes(5),
                             Duration.ofSeconds(10));
-            loop.submit(shared::close).awaitUninterruptibly();
+            loop.submit(serverLoop::close).awaitUninterruptibly();
         }
     }
 
     @Test
-    void idleConnectionsMakeRoomWhenLittleMemoryIsLeft() {
+    void theIdleTimeoutShrinksWhenMemoryIsLow() {
         var max = Duration.ofMinutes(10).toNanos();
         var budget = new MemoryBudget("GDD_HTTP_MEMORY_BYTES_MAX", 1000, Ticker.system());
         try (var engine = Engine.start()) {
             var loop = (EventLoop) engine.loops().iterator().next();
-            var shared = new ServerLoop(loop, Ticker.system(), Duration.ofSeconds(1), 100);
+            var serverLoop = new ServerLoop(loop, Ticker.system(), Duration.ofSeconds(1), 100);
             budget.take(500);
-            assertThat(shared.idleNanos(max, budget)).isEqualTo(max);
+            assertThat(serverLoop.idleNanos(max, budget)).isEqualTo(max);
             budget.take(250);
-            assertThat(shared.idleNanos(max, budget)).isEqualTo(max / 2);
-            loop.submit(shared::close).awaitUninterruptibly();
+            assertThat(serverLoop.idleNanos(max, budget)).isEqualTo(max / 2);
+            loop.submit(serverLoop::close).awaitUninterruptibly();
         }
     }
 

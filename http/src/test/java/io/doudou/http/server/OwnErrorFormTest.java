@@ -29,7 +29,7 @@ class OwnErrorFormTest {
     private final CountDownLatch written = new CountDownLatch(1);
     private RunningServer server;
 
-    private record Told(String code) implements ErrorBody {
+    private record CustomError(String code) implements ErrorBody {
 
         @Override
         public Fault fault(int status) {
@@ -40,10 +40,12 @@ class OwnErrorFormTest {
     @BeforeEach
     void start() throws IOException {
         var codec =
-                JsonCodec.of(in -> new Told(in.string()), (out, told) -> out.value(told.code()));
+                JsonCodec.of(
+                        in -> new CustomError(in.string()),
+                        (out, error) -> out.value(error.code()));
         server =
                 RunningServer.of(
-                        ErrorForm.of("application/json", codec, (fault, path) -> told(fault)),
+                        ErrorForm.of("application/json", codec, (fault, path) -> slowError(fault)),
                         onGet("/quick", request -> Response.noContent()),
                         onGet("/slow", request -> wait(new CountDownLatch(1))));
     }
@@ -55,9 +57,9 @@ class OwnErrorFormTest {
         server.close();
     }
 
-    private Told told(Fault fault) {
+    private CustomError slowError(Fault fault) {
         wait(written);
-        return new Told(fault.code());
+        return new CustomError(fault.code());
     }
 
     private static Response wait(CountDownLatch latch) {
@@ -71,15 +73,15 @@ class OwnErrorFormTest {
 
     @Test
     void aRequestThatTookTooLongHoldsUpNoOther() throws IOException {
-        isToldLater("GET /slow HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n", 504);
+        assertDelaysNoOthers("GET /slow HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n", 504);
     }
 
     @Test
     void aRequestThatCannotBeReadHoldsUpNoOther() throws IOException {
-        isToldLater("nonsense\r\n\r\n", 400);
+        assertDelaysNoOthers("nonsense\r\n\r\n", 400);
     }
 
-    private void isToldLater(String request, int status) throws IOException {
+    private void assertDelaysNoOthers(String request, int status) throws IOException {
         var failing = new ArrayList<RawClient>();
         for (int i = 0; i < CONNECTIONS; i++) {
             failing.add(server.connect().send(request));
@@ -89,9 +91,9 @@ class OwnErrorFormTest {
         }
         written.countDown();
         for (var client : failing) {
-            var answer = client.answer();
-            assertThat(answer.status()).isEqualTo(status);
-            assertThat(answer.header("Content-Type")).isEqualTo("application/json");
+            var response = client.readResponse();
+            assertThat(response.status()).isEqualTo(status);
+            assertThat(response.header("Content-Type")).isEqualTo("application/json");
         }
     }
 }

@@ -14,20 +14,20 @@ import java.util.Map;
 /** A client that sends exactly the given bytes and reads raw responses. */
 final class RawClient implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     final Socket socket;
     private final InputStream in;
 
     RawClient(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
         in = socket.getInputStream();
     }
 
     /** One response; header names in lower case, repeated ones joined. */
-    record Answer(int status, String statusLine, Map<String, String> headers, byte[] body) {
+    record RawResponse(int status, String statusLine, Map<String, String> headers, byte[] body) {
         String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
@@ -48,12 +48,12 @@ final class RawClient implements AutoCloseable {
     }
 
     /** A GET on a connection that stays open. */
-    Answer get(String target) throws IOException {
-        return send("GET " + target + " HTTP/1.1\r\nHost: x\r\n\r\n").answer();
+    RawResponse get(String target) throws IOException {
+        return send("GET " + target + " HTTP/1.1\r\nHost: x\r\n\r\n").readResponse();
     }
 
     /** A POST on a connection that stays open. */
-    Answer post(String target, String contentType, String body) throws IOException {
+    RawResponse post(String target, String contentType, String body) throws IOException {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         send(
                 "POST "
@@ -63,20 +63,20 @@ final class RawClient implements AutoCloseable {
                         + "\r\nContent-Length: "
                         + bytes.length
                         + "\r\n\r\n");
-        return send(bytes).answer();
+        return send(bytes).readResponse();
     }
 
     /** Reads the next response to any method but HEAD. */
-    Answer answer() throws IOException {
-        return answer(true);
+    RawResponse readResponse() throws IOException {
+        return readResponse(true);
     }
 
     /** Reads the next response without a body, as for HEAD. */
-    Answer head() throws IOException {
-        return answer(false);
+    RawResponse readHeaders() throws IOException {
+        return readResponse(false);
     }
 
-    private Answer answer(boolean withBody) throws IOException {
+    private RawResponse readResponse(boolean withBody) throws IOException {
         var statusLine = line();
         var headers = new LinkedHashMap<String, String>();
         for (var line = line(); !line.isEmpty(); line = line()) {
@@ -88,7 +88,7 @@ final class RawClient implements AutoCloseable {
         }
         var status = Integer.parseInt(statusLine.substring(9, 12));
         var hasBody = withBody && status >= 200 && status != 204 && status != 304;
-        return new Answer(status, statusLine, headers, hasBody ? body(headers) : new byte[0]);
+        return new RawResponse(status, statusLine, headers, hasBody ? body(headers) : new byte[0]);
     }
 
     private byte[] body(Map<String, String> headers) throws IOException {
@@ -139,8 +139,8 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Whether the server responds with 408 and closes the connection. */
-    boolean isDismissed() throws IOException {
-        return answer().status() == 408 && isClosed();
+    boolean isClosedWith408() throws IOException {
+        return readResponse().status() == 408 && isClosed();
     }
 
     InputStream in() {

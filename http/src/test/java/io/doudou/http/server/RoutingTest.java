@@ -27,23 +27,23 @@ class RoutingTest {
         server =
                 RunningServer.of(
                         Settings.none().with(HttpOptions.ROUTE_ROOT_PATH, "/api/v1"),
-                        saying("GET", "/user", "get user"),
-                        saying("PUT", "/user", "put user"),
-                        saying("GET", "/users/me", "me"),
+                        textRoute("GET", "/user", "get user"),
+                        textRoute("PUT", "/user", "put user"),
+                        textRoute("GET", "/users/me", "me"),
                         Route.of("User", "GET", "/users/{id}", RoutingTest::user)
                                 .producing(MediaType.ANY),
                         Route.of("Book", "GET", "/users/{id}/books/{book}", RoutingTest::book)
                                 .producing(MediaType.ANY),
                         Route.of("Post", "POST", "/users/{id}", RoutingTest::post)
                                 .producing(MediaType.ANY),
-                        saying("GET", "/shelf/", "shelf"),
-                        saying("GET", "/", "root"),
+                        textRoute("GET", "/shelf/", "shelf"),
+                        textRoute("GET", "/", "root"),
                         Route.of("Json", "GET", "/json", r -> RunningServer.text("json")),
                         Route.of("Nothing", "DELETE", "/user", r -> Response.noContent())
                                 .producingNothing());
     }
 
-    private static Route saying(String method, String path, String text) {
+    private static Route textRoute(String method, String path, String text) {
         return Route.of(text, method, path, request -> RunningServer.text(text))
                 .producing(MediaType.ANY);
     }
@@ -65,103 +65,103 @@ class RoutingTest {
         return RunningServer.text(id + " " + book);
     }
 
-    private static RawClient.Answer ask(String method, String target) throws IOException {
+    private static RawClient.RawResponse send(String method, String target) throws IOException {
         try (var client = server.connect()) {
             client.send(method + " " + target + " HTTP/1.1\r\nHost: x\r\n\r\n");
-            return method.equals("HEAD") ? client.head() : client.answer();
+            return method.equals("HEAD") ? client.readHeaders() : client.readResponse();
         }
     }
 
     @Test
     void routesLieBelowTheRootPath() throws IOException {
-        assertThat(ask("GET", "/api/v1/user").text()).isEqualTo("get user");
-        assertThat(ask("PUT", "/api/v1/user").text()).isEqualTo("put user");
-        assertThat(ask("DELETE", "/api/v1/user").status()).isEqualTo(204);
-        assertThat(ask("GET", "/api/v1/").text()).isEqualTo("root");
-        assertThat(ask("GET", "/user").status()).isEqualTo(404);
+        assertThat(send("GET", "/api/v1/user").text()).isEqualTo("get user");
+        assertThat(send("PUT", "/api/v1/user").text()).isEqualTo("put user");
+        assertThat(send("DELETE", "/api/v1/user").status()).isEqualTo(204);
+        assertThat(send("GET", "/api/v1/").text()).isEqualTo("root");
+        assertThat(send("GET", "/user").status()).isEqualTo(404);
     }
 
     @Test
     void variablesStandForOneDecodedSegment() throws IOException {
-        assertThat(ask("GET", "/api/v1/users/7").text()).isEqualTo("user 7 at /users/7");
-        assertThat(ask("GET", "/api/v1/users/me").text()).isEqualTo("me");
-        assertThat(ask("GET", "/api/v1/users/a%2Fb+c%20d").text())
+        assertThat(send("GET", "/api/v1/users/7").text()).isEqualTo("user 7 at /users/7");
+        assertThat(send("GET", "/api/v1/users/me").text()).isEqualTo("me");
+        assertThat(send("GET", "/api/v1/users/a%2Fb+c%20d").text())
                 .isEqualTo("user a/b+c d at /users/a/b+c d");
-        assertThat(ask("GET", "/api/v1/users/7/books/%C3%BC").text()).isEqualTo("7 ü");
-        assertThat(ask("GET", "/api/v1/users/x/books/b").status()).isEqualTo(400);
-        assertThat(ask("GET", "/api/v1/users//books/b").status()).isEqualTo(404);
-        assertThat(ask("GET", "/api/v1/users/me/books/b").status()).isEqualTo(400);
+        assertThat(send("GET", "/api/v1/users/7/books/%C3%BC").text()).isEqualTo("7 ü");
+        assertThat(send("GET", "/api/v1/users/x/books/b").status()).isEqualTo(400);
+        assertThat(send("GET", "/api/v1/users//books/b").status()).isEqualTo(404);
+        assertThat(send("GET", "/api/v1/users/me/books/b").status()).isEqualTo(400);
     }
 
     @Test
     void aFixedPathMayBeEncodedToo() throws IOException {
-        assertThat(ask("GET", "/api/v1/%75ser").text()).isEqualTo("get user");
-        assertThat(ask("GET", "/api/v1%2Fuser").status()).isEqualTo(404);
-        assertThat(ask("GET", "/api/v1/./user").status()).isEqualTo(404);
-        assertThat(ask("GET", "/api/v1/x/../user").status()).isEqualTo(404);
+        assertThat(send("GET", "/api/v1/%75ser").text()).isEqualTo("get user");
+        assertThat(send("GET", "/api/v1%2Fuser").status()).isEqualTo(404);
+        assertThat(send("GET", "/api/v1/./user").status()).isEqualTo(404);
+        assertThat(send("GET", "/api/v1/x/../user").status()).isEqualTo(404);
     }
 
     @Test
     void aPathThatDiffersByItsLastSlashIsRedirectedWithItsQuery() throws IOException {
-        var answer = ask("GET", "/api/v1/user/?id=7&x=%20");
-        assertThat(answer.status()).isEqualTo(301);
-        assertThat(answer.header("location")).isEqualTo("/api/v1/user?id=7&x=%20");
-        assertThat(ask("GET", "/api/v1/shelf").header("location")).isEqualTo("/api/v1/shelf/");
-        assertThat(ask("GET", "/api/v1/users/7/").header("location")).isEqualTo("/api/v1/users/7");
-        assertThat(ask("GET", "/api/v1").header("location")).isEqualTo("/api/v1/");
-        assertThat(ask("GET", "//example.com/").status()).isEqualTo(404);
+        var response = send("GET", "/api/v1/user/?id=7&x=%20");
+        assertThat(response.status()).isEqualTo(301);
+        assertThat(response.header("location")).isEqualTo("/api/v1/user?id=7&x=%20");
+        assertThat(send("GET", "/api/v1/shelf").header("location")).isEqualTo("/api/v1/shelf/");
+        assertThat(send("GET", "/api/v1/users/7/").header("location")).isEqualTo("/api/v1/users/7");
+        assertThat(send("GET", "/api/v1").header("location")).isEqualTo("/api/v1/");
+        assertThat(send("GET", "//example.com/").status()).isEqualTo(404);
     }
 
     /** Clients repeat a redirected POST as a GET, and browsers follow no redirected OPTIONS. */
     @Test
     void otherVerbsThanGetAreServedAtAPathThatDiffersByItsLastSlash() throws IOException {
-        assertThat(ask("PUT", "/api/v1/user/").text()).isEqualTo("put user");
-        assertThat(ask("POST", "/api/v1/users/7/?x=1").text()).isEqualTo("posted to 7");
-        assertThat(ask("OPTIONS", "/api/v1/user/").header("allow")).contains("PUT");
-        assertThat(ask("POST", "/api/v1/user/").status()).isEqualTo(405);
+        assertThat(send("PUT", "/api/v1/user/").text()).isEqualTo("put user");
+        assertThat(send("POST", "/api/v1/users/7/?x=1").text()).isEqualTo("posted to 7");
+        assertThat(send("OPTIONS", "/api/v1/user/").header("allow")).contains("PUT");
+        assertThat(send("POST", "/api/v1/user/").status()).isEqualTo(405);
     }
 
     @Test
     void aWrongMethodGetsTheAllowedMethods() throws IOException {
-        var answer = ask("POST", "/api/v1/user");
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.header("allow")).isEqualTo("DELETE, GET, HEAD, OPTIONS, PUT");
-        assertThat(answer.text()).contains("method.not-allowed");
-        assertThat(ask("get", "/api/v1/user").status()).isEqualTo(405);
+        var response = send("POST", "/api/v1/user");
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.header("allow")).isEqualTo("DELETE, GET, HEAD, OPTIONS, PUT");
+        assertThat(response.text()).contains("method.not-allowed");
+        assertThat(send("get", "/api/v1/user").status()).isEqualTo(405);
     }
 
     @Test
     void problemsNameThePathThatTheClientAskedFor() throws IOException {
         for (var path :
                 new String[] {"/api/v1/users/x%20y/books/b", "/api/v1/nothing", "/nothing"}) {
-            assertThat(ask("GET", path).text()).contains("\"instance\":\"" + path + "\"");
+            assertThat(send("GET", path).text()).contains("\"instance\":\"" + path + "\"");
         }
-        assertThat(ask("POST", "/api/v1/json").text()).contains("\"instance\":\"/api/v1/json\"");
+        assertThat(send("POST", "/api/v1/json").text()).contains("\"instance\":\"/api/v1/json\"");
     }
 
     @Test
     void optionsListsTheAllowedMethods() throws IOException {
-        var answer = ask("OPTIONS", "/api/v1/users/7");
-        assertThat(answer.status()).isEqualTo(204);
-        assertThat(answer.header("allow")).isEqualTo("GET, HEAD, OPTIONS, POST");
+        var response = send("OPTIONS", "/api/v1/users/7");
+        assertThat(response.status()).isEqualTo(204);
+        assertThat(response.header("allow")).isEqualTo("GET, HEAD, OPTIONS, POST");
     }
 
     @Test
-    void onlyOptionsAsksForTheServerAsAWhole() throws IOException {
-        assertThat(ask("OPTIONS", "*").status()).isEqualTo(204);
-        assertThat(ask("GET", "*").status()).isEqualTo(400);
+    void theAsteriskTargetIsOnlyForOptions() throws IOException {
+        assertThat(send("OPTIONS", "*").status()).isEqualTo(204);
+        assertThat(send("GET", "*").status()).isEqualTo(400);
     }
 
     @Test
     void headIsGetWithoutItsBody() throws IOException {
         try (var client = server.connect()) {
             client.send("HEAD /api/v1/user HTTP/1.1\r\nHost: x\r\n\r\n");
-            var head = client.head();
+            var head = client.readHeaders();
             assertThat(head.status()).isEqualTo(200);
             assertThat(head.header("content-length")).isEqualTo("8");
             assertThat(client.get("/api/v1/user").text()).isEqualTo("get user");
             client.send("HEAD /nowhere HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.head().status()).isEqualTo(404);
+            assertThat(client.readHeaders().status()).isEqualTo(404);
             assertThat(client.get("/api/v1/user").text()).isEqualTo("get user");
         }
     }
@@ -170,11 +170,15 @@ class RoutingTest {
     void anUnacceptableResponseTypeIsRefused() throws IOException {
         var request = "GET /api/v1/json HTTP/1.1\r\nHost: x\r\nAccept: ";
         try (var client = server.connect()) {
-            assertThat(client.send(request + "text/html\r\n\r\n").answer().status()).isEqualTo(406);
-            assertThat(client.send(request + "application/json;q=0\r\n\r\n").answer().status())
+            assertThat(client.send(request + "text/html\r\n\r\n").readResponse().status())
+                    .isEqualTo(406);
+            assertThat(
+                            client.send(request + "application/json;q=0\r\n\r\n")
+                                    .readResponse()
+                                    .status())
                     .isEqualTo(406);
             for (var good : new String[] {"*/*", "application/*", "text/html, */*;q=0.1"}) {
-                assertThat(client.send(request + good + "\r\n\r\n").answer().status())
+                assertThat(client.send(request + good + "\r\n\r\n").readResponse().status())
                         .isEqualTo(200);
             }
         }
@@ -185,8 +189,8 @@ class RoutingTest {
         assertThatThrownBy(
                         () ->
                                 RunningServer.of(
-                                        saying("GET", "/a/{x}", "one"),
-                                        saying("GET", "/a/{y}", "two")))
+                                        textRoute("GET", "/a/{x}", "one"),
+                                        textRoute("GET", "/a/{y}", "two")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("GET /a/{y}");
     }

@@ -17,7 +17,7 @@ import io.doudou.http.dispatch.RequestProtocols;
 import io.doudou.http.loop.Engine;
 import io.doudou.http.loop.HandlerThreads;
 import io.doudou.http.loop.TestedThreads;
-import io.doudou.http.protocol.SpokenProtocols;
+import io.doudou.http.protocol.EnabledProtocols;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Protocol;
 import io.doudou.service.Download;
@@ -133,19 +133,20 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** A server that has no routes, but speaks protocols. */
-    static RunningServer speaking(Settings settings, Protocol.Server protocol) throws IOException {
+    static RunningServer withProtocols(Settings settings, Protocol.Server protocol)
+            throws IOException {
         var running = of(settings);
-        var protocols = new SpokenProtocols(running.parts.threads()::pace);
+        var protocols = new EnabledProtocols(running.parts.threads()::pace);
         protocols.add("one", protocol);
-        running.parts.dispatcher().speak(protocols);
+        running.parts.dispatcher().setProtocols(protocols);
         return running;
     }
 
     /** A server without routes, with custom protocol detection. */
-    public static RunningServer speaking(Function<HandlerThreads, RequestProtocols> protocols)
+    public static RunningServer withProtocols(Function<HandlerThreads, RequestProtocols> protocols)
             throws IOException {
         var running = of();
-        running.parts.dispatcher().speak(protocols.apply(running.parts.threads()));
+        running.parts.dispatcher().setProtocols(protocols.apply(running.parts.threads()));
         return running;
     }
 

@@ -39,7 +39,7 @@ class SlowReadersTest {
     /** The fewest bytes that are read from a body before its client counts as stalled. */
     private static final long PRODUCED_MIN = 64 << 10;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Bytes that were read from all bodies. */
     private final LongAdder produced = new LongAdder();
@@ -79,7 +79,7 @@ class SlowReadersTest {
 
     /** The memory held per client, once the socket buffers are full. */
     private static long held(long before) {
-        var end = System.nanoTime() + PATIENCE.toNanos();
+        var end = System.nanoTime() + TIMEOUT.toNanos();
         long held;
         do {
             held = (UsedMemory.now() - before) / CLIENTS;
@@ -97,7 +97,7 @@ class SlowReadersTest {
                 var slow = server.connect();
                 var other = server.connect()) {
             slow.send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(slow.head().status()).isEqualTo(200);
+            assertThat(slow.readHeaders().status()).isEqualTo(200);
 
             assertThat(other.get("/large").status()).isEqualTo(503);
             assertThat(other.get("/small").status()).isEqualTo(200);

@@ -35,15 +35,15 @@ class SlowSendersTest {
 
         try (var server = RunningServer.of(settings)) {
             for (int i = 1; i <= LARGE_HEADS; i++) {
-                beginning(server);
+                sendPartialHeaders(server);
                 var taken = i * 38L * KIB;
                 eventually(() -> server.parts.budget().taken() >= taken);
             }
-            assertThat(beginning(server).answer().status()).isEqualTo(503);
+            assertThat(sendPartialHeaders(server).readResponse().status()).isEqualTo(503);
         }
     }
 
-    private static RawClient beginning(RunningServer server) throws IOException {
+    private static RawClient sendPartialHeaders(RunningServer server) throws IOException {
         return server.connect().send("GET / HTTP/1.1\r\nX: " + "x".repeat(15 * KIB));
     }
 

@@ -95,7 +95,7 @@ class StreamingTest {
         try (var client = server.connect()) {
             var before = UsedMemory.heap();
             client.send("GET /gib HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.head().header("content-length")).isEqualTo("" + GIB);
+            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
             var left = GIB;
             var piece = new byte[1 << 20];
             while (left > 0) {
@@ -124,16 +124,16 @@ class StreamingTest {
                     assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
                 }
             }
-            assertThat(client.answer().text()).isEqualTo("" + GIB);
+            assertThat(client.readResponse().text()).isEqualTo("" + GIB);
         }
     }
 
     @Test
     void aStreamOfUnknownLengthIsChunkedAndTheConnectionGoesOn() throws IOException {
         try (var client = server.connect()) {
-            var answer = client.get("/unknown");
-            assertThat(answer.header("transfer-encoding")).isEqualTo("chunked");
-            assertThat(answer.body()).hasSize(10);
+            var response = client.get("/unknown");
+            assertThat(response.header("transfer-encoding")).isEqualTo("chunked");
+            assertThat(response.body()).hasSize(10);
             assertThat(client.get("/empty").header("content-length")).isEqualTo("0");
             assertThat(client.get("/unknown").body()).hasSize(10);
         }
@@ -143,9 +143,10 @@ class StreamingTest {
     void anHttp10StreamEndsByClosingTheConnection() throws IOException {
         try (var client = server.connect()) {
             client.send("GET /unknown HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            var answer = client.answer();
-            assertThat(answer.headers()).doesNotContainKeys("transfer-encoding", "content-length");
-            assertThat(answer.body()).hasSize(10);
+            var response = client.readResponse();
+            assertThat(response.headers())
+                    .doesNotContainKeys("transfer-encoding", "content-length");
+            assertThat(response.body()).hasSize(10);
         }
     }
 
@@ -153,7 +154,7 @@ class StreamingTest {
     void aStreamShorterThanItsSizeIsCut() throws IOException {
         try (var client = server.connect()) {
             client.send("GET /short HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.head().header("content-length")).isEqualTo("" + MIB);
+            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + MIB);
             assertThat(client.in().readAllBytes()).hasSize(10);
         }
     }
@@ -162,7 +163,7 @@ class StreamingTest {
     void headOfAStreamReadsNothing() throws IOException {
         try (var client = server.connect()) {
             client.send("HEAD /gib HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.head().header("content-length")).isEqualTo("" + GIB);
+            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
             assertThat(client.get("/unknown").body()).hasSize(10);
         }
     }
@@ -186,9 +187,9 @@ class StreamingTest {
         try (var client = server.connect()) {
             client.send("POST /early HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n");
             client.send("Content-Type: application/octet-stream\r\n\r\nbegin");
-            var answer = client.answer();
-            assertThat(answer.text()).isEqualTo("enough");
-            assertThat(answer.header("connection")).isEqualTo("close");
+            var response = client.readResponse();
+            assertThat(response.text()).isEqualTo("enough");
+            assertThat(response.header("connection")).isEqualTo("close");
         }
     }
 
@@ -223,7 +224,7 @@ class StreamingTest {
         try (var other = RunningServer.of(endless)) {
             try (var client = other.connect()) {
                 client.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
-                client.head();
+                client.readHeaders();
                 client.in().readNBytes(1000);
             }
             assertThat(closed.get()).isTrue();
@@ -244,7 +245,7 @@ class StreamingTest {
     }
 
     @Test
-    void aClientThatTakesNothingIsClosed() throws Exception {
+    void aClientThatReadsNothingIsClosed() throws Exception {
         var closed = new CompletableFuture<Boolean>();
         var settings = Settings.none().with(HttpOptions.WRITE_TIMEOUT, Duration.ofMillis(200));
         var endless = endless(closed);
@@ -262,8 +263,8 @@ class StreamingTest {
         var route = onGet("/large", r -> Response.of(200, "x/y", large));
         try (var other = RunningServer.of(route);
                 var client = other.connect()) {
-            var answer = client.get("/large");
-            assertThat(answer.body()).isEqualTo(large);
+            var response = client.get("/large");
+            assertThat(response.body()).isEqualTo(large);
             assertThat(client.get("/large").body()).hasSize(large.length);
         }
     }
@@ -272,7 +273,7 @@ class StreamingTest {
     void bodiesThatAreHeldBackShareABudget() throws IOException {
         var settings = Settings.none().with(HttpOptions.BODIES_BYTES_MAX, 2 * MIB);
         var echo = onPost("/echo", r -> RunningServer.text("ok")).consuming(MediaType.JSON);
-        var head =
+        var headers =
                 "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
                         + "Content-Length: 1000000\r\n\r\n";
         try (var other = RunningServer.of(settings, echo);
@@ -280,15 +281,15 @@ class StreamingTest {
                 var second = other.connect();
                 var third = other.connect()) {
             var most = new byte[999_999];
-            first.send(head).send(most);
+            first.send(headers).send(most);
             awaitTaken(other, MIB);
-            second.send(head).send(most);
+            second.send(headers).send(most);
             awaitTaken(other, 2 * MIB);
-            third.send(head).send(new byte[200_000]);
-            var refused = third.answer();
+            third.send(headers).send(new byte[200_000]);
+            var refused = third.readResponse();
             assertThat(refused.status()).isEqualTo(503);
-            assertThat(first.send("x").answer().status()).isEqualTo(200);
-            assertThat(second.send("x").answer().status()).isEqualTo(200);
+            assertThat(first.send("x").readResponse().status()).isEqualTo(200);
+            assertThat(second.send("x").readResponse().status()).isEqualTo(200);
             assertThat(other.parts.bodies().taken()).isZero();
         }
     }

@@ -41,13 +41,13 @@ class TimeLimitsTest {
             var begin = System.nanoTime();
             for (int i = 0; i < calls; i++) {
                 var sent = System.nanoTime();
-                var answer =
+                var response =
                         client.send(
                                         "GET /wait HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: "
                                                 + limit.toMillis()
                                                 + "\r\n\r\n")
-                                .answer();
-                assertThat(answer.status()).isEqualTo(504);
+                                .readResponse();
+                assertThat(response.status()).isEqualTo(504);
                 assertThat(System.nanoTime() - sent).isGreaterThanOrEqualTo(limit.toNanos());
             }
             // With only the periodic check, twice a second, this would take twice as long.

@@ -77,11 +77,11 @@ class UploadTest {
                 + "\r\n";
     }
 
-    private static RawClient.Answer post(String body) throws IOException {
+    private static RawClient.RawResponse post(String body) throws IOException {
         return post("multipart/form-data; boundary=XX", body);
     }
 
-    private static RawClient.Answer post(String type, String body) throws IOException {
+    private static RawClient.RawResponse post(String type, String body) throws IOException {
         try (var client = server.connect()) {
             return client.post("/upload", type, body);
         }
@@ -96,7 +96,7 @@ class UploadTest {
     @Test
     @DisplayName("spec 20.12: text parts before and after files bind, several files in order")
     void textPartsBindInAnyPosition() throws IOException {
-        var answer =
+        var response =
                 post(
                         part("name=\"before\"", "grüße")
                                 + part("name=\"file\"; filename=\"a.txt\"", "aaaaaaa")
@@ -104,7 +104,7 @@ class UploadTest {
                                 + part("name=after", "1")
                                 + part("name=after", "2")
                                 + "--XX--\r\n");
-        assertThat(answer.text())
+        assertThat(response.text())
                 .isEqualTo("grüße [1, 2]|a.txt text/plain 7 aaaaa|b.txt text/plain 2 bb");
     }
 
@@ -120,9 +120,9 @@ class UploadTest {
 
     @Test
     void aLargeFileGoesToDiskAndIsDeleted() throws IOException {
-        var answer =
+        var response =
                 post(part("name=\"file\"; filename=\"big\"", "x".repeat(500_000)) + "--XX--\r\n");
-        assertThat(answer.text()).isEqualTo("null []|big text/plain 500000 xxxxx");
+        assertThat(response.text()).isEqualTo("null []|big text/plain 500000 xxxxx");
         assertThat(leftBehind()).isEmpty();
     }
 
@@ -130,13 +130,13 @@ class UploadTest {
     @ValueSource(ints = {1000, 500_000})
     void filesLeaveTheMemoryToTextPartsThatFollow(int size) throws IOException {
         var text = "t".repeat(1000);
-        var answer =
+        var response =
                 post(
                         part("name=\"file\"; filename=\"a\"", "begin" + "x".repeat(size - 5))
                                 + part("name=\"file\"; filename=\"b\"", "b".repeat(600))
                                 + part("name=before", text)
                                 + "--XX--\r\n");
-        assertThat(answer.text())
+        assertThat(response.text())
                 .isEqualTo(text + " []|a text/plain " + size + " begin|b text/plain 600 bbbbb");
         assertThat(leftBehind()).isEmpty();
     }
@@ -154,38 +154,38 @@ class UploadTest {
                 var other = RunningServer.of(settings, route());
                 var client = other.connect()) {
             warnings.await(missing);
-            var answer = client.post("/upload", "multipart/form-data; boundary=XX", body);
-            assertThat(answer.status()).isEqualTo(507);
-            assertThat(answer.text()).contains("upload.not-stored");
+            var response = client.post("/upload", "multipart/form-data; boundary=XX", body);
+            assertThat(response.status()).isEqualTo(507);
+            assertThat(response.text()).contains("upload.not-stored");
             var line = errors.await(missing);
-            assertThat(line.getMessage()).contains(answer.header("x-request-id"));
+            assertThat(line.getMessage()).contains(response.header("x-request-id"));
             assertThat(line.getThrown()).isInstanceOf(IOException.class);
         }
     }
 
     @Test
     void filesAreDeletedWhenTheUploadIsRefusedHalfWay() throws IOException {
-        var answer =
+        var response =
                 post(
                         part("name=\"file\"; filename=\"big\"", "x".repeat(500_000))
                                 + part("name=\"text\"", "x".repeat(5000))
                                 + "--XX--\r\n");
-        assertThat(answer.status()).isEqualTo(413);
+        assertThat(response.status()).isEqualTo(413);
         assertThat(leftBehind()).isEmpty();
     }
 
     @Test
     void anUploadWithoutItsEndLineIsRefused() throws IOException {
-        var answer = post(part("name=\"file\"; filename=\"a\"", "half of a fi"));
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).contains("it was cut");
+        var response = post(part("name=\"file\"; filename=\"a\"", "half of a fi"));
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.text()).contains("it was cut");
     }
 
     @Test
     void aRequestWithoutABodyHasNoParts() throws IOException {
         try (var client = server.connect()) {
             client.send("POST /upload HTTP/1.1\r\nHost: test\r\nContent-Length: 0\r\n\r\n");
-            assertThat(client.answer().text()).isEqualTo("null []");
+            assertThat(client.readResponse().text()).isEqualTo("null []");
         }
     }
 
@@ -215,8 +215,8 @@ class UploadTest {
                     {"filename=\"a%0D%0Ab\"", "ab"},
                 };
         for (var name : names) {
-            var answer = post(part("name=\"file\"; " + name[0], "x") + "--XX--");
-            assertThat(answer.text()).isEqualTo("null []|" + name[1] + " text/plain 1 x");
+            var response = post(part("name=\"file\"; " + name[0], "x") + "--XX--");
+            assertThat(response.text()).isEqualTo("null []|" + name[1] + " text/plain 1 x");
         }
     }
 
@@ -238,13 +238,13 @@ class UploadTest {
     @Test
     void aPartMayBeEmptyAndHoldWhatLooksLikeABoundary() throws IOException {
         var tricky = "\r\n--X\r\n--X\r\r\n-\r\n--";
-        var answer =
+        var response =
                 post(
                         "preamble\r\n"
                                 + part("name=\"file\"; filename=a", "")
                                 + part("name=\"file\"; filename=b", tricky)
                                 + "--XX--\r\nepilogue");
-        assertThat(answer.text()).startsWith("null []|a text/plain 0 |b text/plain 18 ");
+        assertThat(response.text()).startsWith("null []|a text/plain 0 |b text/plain 18 ");
     }
 
     @Test
@@ -257,7 +257,7 @@ class UploadTest {
             for (var octet : body.toCharArray()) {
                 client.send("1\r\n" + octet + "\r\n");
             }
-            assertThat(client.send("0\r\n\r\n").answer().text()).isEqualTo("null [7]");
+            assertThat(client.send("0\r\n\r\n").readResponse().text()).isEqualTo("null [7]");
         }
     }
 }

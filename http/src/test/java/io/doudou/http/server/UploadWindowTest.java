@@ -19,7 +19,7 @@ import java.nio.ByteBuffer;
 class UploadWindowTest {
 
     private static final int FIRST_WINDOW = (64 << 10) - 1;
-    private static final int PIECE = 16 << 10;
+    private static final int FRAME_BYTES = 16 << 10;
 
     private static final Route UPLOAD =
             onPost(
@@ -39,9 +39,9 @@ class UploadWindowTest {
             client.post(1, 0, "/large", "content-type", "application/octet-stream");
             int sent = 0;
             for (int allowed = FIRST_WINDOW; allowed - sent < 512 << 10; ) {
-                if (allowed - sent >= PIECE) {
-                    client.frame(RawHttp2.DATA, 0, 1, new byte[PIECE]);
-                    sent += PIECE;
+                if (allowed - sent >= FRAME_BYTES) {
+                    client.frame(RawHttp2.DATA, 0, 1, new byte[FRAME_BYTES]);
+                    sent += FRAME_BYTES;
                 } else {
                     allowed += update(client);
                 }

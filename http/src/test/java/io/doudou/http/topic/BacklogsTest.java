@@ -26,13 +26,13 @@ class BacklogsTest {
     private static final Set<String> BILLING = Set.of("billing");
 
     private final ManualTicker ticker = new ManualTicker();
-    private final Ends ends = new Ends();
-    private final Backlogs backlogs = new Backlogs(ends, ticker);
+    private final FakeSender sender = new FakeSender();
+    private final Backlogs backlogs = new Backlogs(sender, ticker);
 
     /** A fake queue member, if present, and the subscribers of dead letters. */
-    private static final class Ends implements Backlogs.Sender {
+    private static final class FakeSender implements Backlogs.Sender {
         private final LinkedBlockingQueue<Message> received = new LinkedBlockingQueue<>();
-        private final LinkedBlockingQueue<Message> letters = new LinkedBlockingQueue<>();
+        private final LinkedBlockingQueue<Message> deadLetters = new LinkedBlockingQueue<>();
         private volatile boolean isMember;
         private volatile boolean isBusy;
         private volatile boolean isBroken;
@@ -50,7 +50,7 @@ class BacklogsTest {
 
         @Override
         public boolean publish(String topic, Message message) {
-            return topic.equals("orders.dead") && letters.add(message);
+            return topic.equals("orders.dead") && deadLetters.add(message);
         }
     }
 
@@ -63,18 +63,18 @@ class BacklogsTest {
         assertThat(publish("orders", BILLING, "0")).isEmpty();
         assertThat(publish("orders", Set.of(), "1")).isEqualTo(BILLING);
         ticker.awaitSleepers(1);
-        ends.isBusy = true;
+        sender.isBusy = true;
         assertThat(publish("orders", BILLING, "2")).isEqualTo(BILLING);
-        ends.isMember = true;
-        ends.isBusy = false;
+        sender.isMember = true;
+        sender.isBusy = false;
         ticker.advance(Duration.ofSeconds(1));
-        assertThat(ends.received.take().text()).isEqualTo("1");
-        assertThat(ends.received.take().text()).isEqualTo("2");
+        assertThat(sender.received.take().text()).isEqualTo("1");
+        assertThat(sender.received.take().text()).isEqualTo("2");
     }
 
     @Test
     void anUnexpectedFailureEndsNeitherTheSendingNorTheMessagesAndIsShown() throws Exception {
-        ends.isBroken = true;
+        sender.isBroken = true;
         publish("orders", BILLING, "0");
         publish("orders", Set.of(), "1");
         ticker.awaitSleepers(1);
@@ -83,10 +83,10 @@ class BacklogsTest {
                 .returns("http-backlog", WorkerStatus::name)
                 .returns(1L, WorkerStatus::restarts)
                 .satisfies(status -> assertThat(status.lastFailure().get()).contains("a defect"));
-        ends.isBroken = false;
-        ends.isMember = true;
+        sender.isBroken = false;
+        sender.isMember = true;
         ticker.advance(Duration.ofSeconds(1));
-        assertThat(ends.received.take().text()).isEqualTo("1");
+        assertThat(sender.received.take().text()).isEqualTo("1");
     }
 
     @Test
@@ -97,12 +97,12 @@ class BacklogsTest {
             publish("orders", Set.of(), "2");
             ticker.awaitSleepers(1);
             ticker.advance(Backlogs.GRACE_PERIOD);
-            var letter = ends.letters.take();
-            assertThat(letter.text()).isEqualTo("1");
-            assertThat(letter.header(DeadLetter.QUEUE)).contains("billing");
-            assertThat(letter.header(DeadLetter.REASON).orElseThrow())
+            var deadLetter = sender.deadLetters.take();
+            assertThat(deadLetter.text()).isEqualTo("1");
+            assertThat(deadLetter.header(DeadLetter.QUEUE)).contains("billing");
+            assertThat(deadLetter.header(DeadLetter.REASON).orElseThrow())
                     .contains("the queue billing of orders has taken no message for 1m");
-            assertThat(ends.letters.take().text()).isEqualTo("2");
+            assertThat(sender.deadLetters.take().text()).isEqualTo("2");
             eventually(() -> !log.with("2 are dead letters and 0 are lost").isEmpty());
         }
         assertThat(publish("orders", Set.of(), "3")).isEmpty();

@@ -2,7 +2,7 @@ package io.doudou.http.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.PatientRegistry;
+import io.doudou.http.IncrementalRegistry;
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
@@ -21,9 +21,9 @@ class SubscribersTest {
 
     /** All topics share one service name, and subscribers of other topics may respond first. */
     @Test
-    void theFirstMessageIsForSubscribersOfItsTopicWhoeverAnswersBefore() {
+    void theFirstLookupWaitsForSubscribersOfItsTopic() {
         var registry =
-                new PatientRegistry(
+                new IncrementalRegistry(
                         List.of(subscribed("bills", "bills"), subscribed("orders", "orders")));
         try (var subscribers = new Subscribers(registry, dead -> {}, Ticker.system())) {
             assertThat(subscribers.of("orders"))

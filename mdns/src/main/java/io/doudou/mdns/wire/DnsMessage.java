@@ -59,17 +59,17 @@ public record DnsMessage(
     }
 
     /** Whether this is a query that may get a response; a probe may not. */
-    public boolean isQuestion() {
+    public boolean isQuery() {
         return (flags & (RESPONSE | OPCODE | RESPONSE_CODE)) == 0 && authorities.isEmpty();
     }
 
     /** Whether this is a response or an announcement without an error code (RFC 6762, 18.11). */
-    public boolean isTelling() {
+    public boolean isResponse() {
         return (flags & (RESPONSE | OPCODE | RESPONSE_CODE)) == RESPONSE;
     }
 
     /** Answers and additional records, which resolvers of go-micro do not tell apart. */
-    public Stream<ResourceRecord> told() {
+    public Stream<ResourceRecord> answersAndAdditionals() {
         return Stream.concat(answers.stream(), additionals.stream());
     }
 }

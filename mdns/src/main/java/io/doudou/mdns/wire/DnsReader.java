@@ -109,7 +109,7 @@ public final class DnsReader {
         return Optional.ofNullable(
                 switch (type) {
                     case RecordType.PTR -> new ResourceRecord.Pointer(name, ttl, name());
-                    case RecordType.SRV -> place(name, ttl);
+                    case RecordType.SRV -> srv(name, ttl);
                     case RecordType.TXT -> new ResourceRecord.Text(name, ttl, pieces(end));
                     case RecordType.A -> new ResourceRecord.Host(name, ttl, address(4));
                     case RecordType.AAAA -> new ResourceRecord.Host(name, ttl, address(16));
@@ -118,7 +118,7 @@ public final class DnsReader {
                 });
     }
 
-    private ResourceRecord place(String name, long ttl) {
+    private ResourceRecord srv(String name, long ttl) {
         int priority = unsignedShort();
         int weight = unsignedShort();
         int port = unsignedShort();
@@ -148,20 +148,20 @@ public final class DnsReader {
     private String name() {
         var name = new StringBuilder();
         int bytes = 1;
-        int behind = -1;
+        int resumeAt = -1;
         int before = in.position();
         for (int length = length(); length != 0; length = length()) {
             if (length >= POINTER) {
                 int target = (length << 8 | Byte.toUnsignedInt(in.get())) & OFFSET;
-                behind = behind < 0 ? in.position() : behind;
+                resumeAt = resumeAt < 0 ? in.position() : resumeAt;
                 before = jump(target, before);
             } else {
                 bytes += 1 + length;
                 name.append(label(length, bytes)).append('.');
             }
         }
-        if (behind >= 0) {
-            in.position(behind);
+        if (resumeAt >= 0) {
+            in.position(resumeAt);
         }
         return name.isEmpty() ? "." : name.toString();
     }

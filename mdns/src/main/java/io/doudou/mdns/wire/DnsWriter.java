@@ -65,7 +65,7 @@ public final class DnsWriter {
     private static int type(ResourceRecord entry) {
         return switch (entry) {
             case ResourceRecord.Pointer pointer -> RecordType.PTR;
-            case ResourceRecord.Place place -> RecordType.SRV;
+            case ResourceRecord.Place srv -> RecordType.SRV;
             case ResourceRecord.Text text -> RecordType.TXT;
             case ResourceRecord.Host host ->
                     host.address() instanceof Inet4Address ? RecordType.A : RecordType.AAAA;
@@ -76,11 +76,11 @@ public final class DnsWriter {
     private void content(ResourceRecord entry) {
         switch (entry) {
             case ResourceRecord.Pointer pointer -> name(pointer.target());
-            case ResourceRecord.Place place -> {
-                unsignedShort(place.priority());
-                unsignedShort(place.weight());
-                unsignedShort(place.port());
-                name(place.target());
+            case ResourceRecord.Place srv -> {
+                unsignedShort(srv.priority());
+                unsignedShort(srv.weight());
+                unsignedShort(srv.port());
+                name(srv.target());
             }
             case ResourceRecord.Text text -> text.pieces().forEach(this::piece);
             case ResourceRecord.Host host -> out.writeBytes(host.address().getAddress());

@@ -75,12 +75,12 @@ class HostileMessagesTest {
 
     @Test
     void aRecordThatLeavesItsBoundsIsRefused() {
-        var head = ONE_ANSWER + "00";
-        assertMalformed(head + "000c 0001 00000000 ffff 00");
-        assertMalformed(head + "000c 0001 00000000 0001 0161 00");
-        assertMalformed(head + "0001 0001 00000000 0003 7f0000 01");
-        assertMalformed(head + "0010 0001 00000000 0002 0561 62636465");
-        assertMalformed(head + "0021 0001 00000000 0004 000a0001 270f 00");
+        var header = ONE_ANSWER + "00";
+        assertMalformed(header + "000c 0001 00000000 ffff 00");
+        assertMalformed(header + "000c 0001 00000000 0001 0161 00");
+        assertMalformed(header + "0001 0001 00000000 0003 7f0000 01");
+        assertMalformed(header + "0010 0001 00000000 0002 0561 62636465");
+        assertMalformed(header + "0021 0001 00000000 0004 000a0001 270f 00");
     }
 
     @Test

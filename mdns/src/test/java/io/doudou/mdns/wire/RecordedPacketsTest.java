@@ -16,7 +16,7 @@ class RecordedPacketsTest {
 
         assertThat(message.id()).isZero();
         assertThat(message.flags()).isEqualTo(0x8400);
-        assertThat(message.isTelling()).isTrue();
+        assertThat(message.isResponse()).isTrue();
         assertThat(message.answers())
                 .extracting(answer -> answer.getClass().getSimpleName())
                 .containsExactly("Pointer", "Place", "Host", "Text");
@@ -65,8 +65,8 @@ class RecordedPacketsTest {
     void aProbeIsNoQuestionToBeAnswered() {
         var message = DnsReader.read(Recorded.packet("v5-probe"));
 
-        assertThat(message.isQuestion()).isFalse();
-        assertThat(message.isTelling()).isFalse();
+        assertThat(message.isQuery()).isFalse();
+        assertThat(message.isResponse()).isFalse();
         assertThat(message.authorities()).hasSize(2);
     }
 

@@ -41,7 +41,7 @@ class WireFuzzTest {
     void corruptedPacketsAreReadOrRefused() {
         for (int round = 0; round < ROUNDS; round++) {
             long seed = SEED + round;
-            var packet = spoil(new SplittableRandom(seed));
+            var packet = mutate(new SplittableRandom(seed));
             long before = threads.getCurrentThreadAllocatedBytes();
             try {
                 readAndRepeat(packet);
@@ -60,33 +60,33 @@ class WireFuzzTest {
     private static void readAndRepeat(byte[] packet) {
         var message = DnsReader.read(packet);
         assertThat(DnsReader.read(DnsWriter.write(message))).isEqualTo(message);
-        message.told()
+        message.answersAndAdditionals()
                 .filter(ResourceRecord.Text.class::isInstance)
                 .map(ResourceRecord.Text.class::cast)
                 .forEach(text -> TextPayload.read(text.pieces()));
     }
 
-    private byte[] spoil(SplittableRandom chance) {
-        var bytes = recorded.get(chance.nextInt(recorded.size()));
-        int changes = 1 + chance.nextInt(6);
+    private byte[] mutate(SplittableRandom random) {
+        var bytes = recorded.get(random.nextInt(recorded.size()));
+        int changes = 1 + random.nextInt(6);
         for (int i = 0; i < changes; i++) {
-            bytes = change(bytes, chance);
+            bytes = change(bytes, random);
         }
         return bytes;
     }
 
-    private byte[] change(byte[] bytes, SplittableRandom chance) {
-        int at = chance.nextInt(bytes.length + 1);
-        int to = at + chance.nextInt(bytes.length - at + 1);
-        return switch (chance.nextInt(6)) {
-            case 0 -> set(bytes, at, chance.nextInt(256));
-            case 1 -> set(bytes, at, INTERESTING[chance.nextInt(INTERESTING.length)]);
+    private byte[] change(byte[] bytes, SplittableRandom random) {
+        int at = random.nextInt(bytes.length + 1);
+        int to = at + random.nextInt(bytes.length - at + 1);
+        return switch (random.nextInt(6)) {
+            case 0 -> set(bytes, at, random.nextInt(256));
+            case 1 -> set(bytes, at, INTERESTING[random.nextInt(INTERESTING.length)]);
             case 2 -> Arrays.copyOf(bytes, at);
             case 3 -> join(bytes, to, bytes, at);
-            case 4 -> set(set(bytes, at, 0xc0), at + 1, chance.nextInt(40));
+            case 4 -> set(set(bytes, at, 0xc0), at + 1, random.nextInt(40));
             default -> {
-                var other = recorded.get(chance.nextInt(recorded.size()));
-                yield join(bytes, at, other, chance.nextInt(other.length));
+                var other = recorded.get(random.nextInt(recorded.size()));
+                yield join(bytes, at, other, random.nextInt(other.length));
             }
         };
     }

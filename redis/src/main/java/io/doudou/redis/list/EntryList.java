@@ -99,11 +99,12 @@ public final class EntryList {
     public Map<String, Entry> read() {
         var details = new HashMap<String, String>();
         if (isStrict()) {
-            return entries(redis.ask(Command.of("HGETALL", key)), details);
+            return entries(redis.execute(Command.of("HGETALL", key)), details);
         }
         // Details first: an entry that is added in between lacks its details until the
         // next reading.
-        var replies = redis.ask(List.of(Command.of("HGETALL", meta()), Command.of("HGETALL", key)));
+        var replies =
+                redis.execute(List.of(Command.of("HGETALL", meta()), Command.of("HGETALL", key)));
         pairs(replies.getFirst(), details);
         return entries(replies.getLast(), details);
     }
@@ -127,7 +128,7 @@ public final class EntryList {
 
     /** Adds an entry; false when its name is taken. */
     public boolean add(Entry entry) {
-        var added = isStrict() ? redis.ask(strictAdd(entry)) : leasedAdd(entry);
+        var added = isStrict() ? redis.execute(strictAdd(entry)) : leasedAdd(entry);
         return added.number() == 1;
     }
 
@@ -164,7 +165,7 @@ public final class EntryList {
             commands.add(Command.of("DEL").addAll(fields.stream().map(this::leaseKey).toList()));
             commands.add(Command.of("PUBLISH", channel(), fields.iterator().next()));
         }
-        return redis.ask(commands).getFirst().number();
+        return redis.execute(commands).getFirst().number();
     }
 
     /**
@@ -177,11 +178,11 @@ public final class EntryList {
         }
         if (fieldsExpire()) {
             var fields = entries.stream().map(Entry::field).toList();
-            redis.ask(List.of(expire(key, fields), expire(meta(), fields)));
+            redis.execute(List.of(expire(key, fields), expire(meta(), fields)));
             return;
         }
         var all = List.copyOf(entries);
-        var replies = redis.ask(all.stream().map(this::renewal).toList());
+        var replies = redis.execute(all.stream().map(this::renewal).toList());
         var ended = new ArrayList<Entry>();
         for (int i = 0; i < all.size(); i++) {
             if (replies.get(i).number() == 0) {
@@ -211,7 +212,7 @@ public final class EntryList {
         } else {
             entries.forEach(entry -> addLease(commands, entry.field()));
         }
-        redis.ask(commands);
+        redis.execute(commands);
     }
 
     private void addLease(List<Command> commands, String field) {
@@ -232,13 +233,13 @@ public final class EntryList {
      */
     public boolean isElected(String name, Duration term) {
         var elected = Command.of("SET", prober(), name, "NX", "PX").add(term.toMillis());
-        if (!redis.ask(elected).isNothing()) {
+        if (!redis.execute(elected).isNil()) {
             return true;
         }
-        var holder = redis.ask(Command.of("GET", prober()));
-        var isMine = !holder.isNothing() && holder.text().equals(name);
+        var holder = redis.execute(Command.of("GET", prober()));
+        var isMine = !holder.isNil() && holder.text().equals(name);
         if (isMine) {
-            redis.ask(Command.of("PEXPIRE", prober()).add(term.toMillis()));
+            redis.execute(Command.of("PEXPIRE", prober()).add(term.toMillis()));
         }
         return isMine;
     }
@@ -250,7 +251,7 @@ public final class EntryList {
     /** Publishes that the list has changed. */
     void publishChange(String field) {
         if (!isStrict()) {
-            redis.ask(Command.of("PUBLISH", channel(), field));
+            redis.execute(Command.of("PUBLISH", channel(), field));
         }
     }
 
@@ -264,13 +265,15 @@ public final class EntryList {
             return List.of();
         }
         var fields =
-                redis.ask(Command.of("HKEYS", leased())).list().stream().map(Reply::text).toList();
+                redis.execute(Command.of("HKEYS", leased())).list().stream()
+                        .map(Reply::text)
+                        .toList();
         if (fields.isEmpty()) {
             return List.of();
         }
         var ended = new ArrayList<String>();
         var exist =
-                redis.ask(
+                redis.execute(
                         fields.stream()
                                 .map(field -> Command.of("EXISTS", leaseKey(field)))
                                 .toList());
@@ -292,7 +295,7 @@ public final class EntryList {
         var connection = redis.open();
         try {
             var subscribe = Command.of("SUBSCRIBE", channel());
-            redis.require("SUBSCRIBE", connection.ask(List.of(subscribe)).getFirst());
+            redis.require("SUBSCRIBE", connection.execute(List.of(subscribe)).getFirst());
             return connection;
         } catch (IOException failure) {
             connection.close();
@@ -305,8 +308,8 @@ public final class EntryList {
 
     /** Whether the server can expire fields. Not cached, because the server may be replaced. */
     private boolean fieldsExpire() {
-        var question = Command.of("HPEXPIRE", key + ":none", "1", "FIELDS", "1", "none");
-        return redis.askAnyhow(question) instanceof Reply.Many;
+        var probe = Command.of("HPEXPIRE", key + ":none", "1", "FIELDS", "1", "none");
+        return redis.executeUnchecked(probe) instanceof Reply.ArrayReply;
     }
 
     private String meta() {

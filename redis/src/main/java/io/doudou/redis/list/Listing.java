@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * @param entries the entries, sorted by their unique name ({@link Entry#field})
  * @param isRead false until the server has responded for the first time
  * @param readNanos when the list was read, in nanoseconds of the ticker
- * @param returns how often the server has become reachable again after an outage
+ * @param recoveries how often the server has become reachable again after an outage
  */
 public record Listing(
-        SortedMap<String, Entry> entries, boolean isRead, long readNanos, int returns) {
+        SortedMap<String, Entry> entries, boolean isRead, long readNanos, int recoveries) {
 
     public Listing {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
@@ -29,13 +29,13 @@ public record Listing(
     Listing with(Map<String, Entry> more) {
         var all = new TreeMap<>(entries);
         all.putAll(more);
-        return new Listing(all, isRead, readNanos, returns);
+        return new Listing(all, isRead, readNanos, recoveries);
     }
 
     /** A copy without the entry that has this name. */
     Listing without(String field) {
         var fewer = new TreeMap<>(entries);
         fewer.remove(field);
-        return new Listing(fewer, isRead, readNanos, returns);
+        return new Listing(fewer, isRead, readNanos, recoveries);
     }
 }

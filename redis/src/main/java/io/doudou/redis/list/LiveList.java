@@ -38,10 +38,10 @@ public final class LiveList implements AutoCloseable {
     private static final Duration RETRY_MAX = Duration.ofSeconds(2);
 
     /** How long to wait after a change, so that one read covers many changes. */
-    private static final Duration GAP = Duration.ofMillis(50);
+    private static final Duration DEBOUNCE = Duration.ofMillis(50);
 
     private final EntryList list;
-    private final Pace pace;
+    private final ListTiming timing;
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Consumer<Listing> onChange;
@@ -50,10 +50,10 @@ public final class LiveList implements AutoCloseable {
     private final ReentrantLock requests = new ReentrantLock(true);
 
     /** A permit makes the refresh task read the list now. */
-    private final Semaphore pokes = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
 
     private final Workers workers;
-    private final Worker keeper;
+    private final Worker refresher;
     private final Worker listener;
 
     /** The backoff after the next failure. Confined to the refresh task. */
@@ -67,8 +67,8 @@ public final class LiveList implements AutoCloseable {
     private boolean isStarted;
     private long renewedNanos;
     private boolean isRenewed;
-    private boolean isAway;
-    private int returns;
+    private boolean isFailing;
+    private int recoveries;
 
     private volatile Listing listing = Listing.unread();
     private volatile Attempt last = new Attempt(0, 0, null);
@@ -84,17 +84,17 @@ public final class LiveList implements AutoCloseable {
      */
     public LiveList(
             EntryList list,
-            Pace pace,
+            ListTiming timing,
             Ticker ticker,
             RandomGenerator random,
             Consumer<Listing> onChange) {
         this.list = list;
-        this.pace = pace;
+        this.timing = timing;
         this.ticker = ticker;
         this.random = random;
         this.onChange = onChange;
         this.workers = new Workers(ticker);
-        this.keeper = workers.create("redis-list", this::keep);
+        this.refresher = workers.create("redis-list", this::refreshWhenDue);
         this.listener = workers.create("redis-changes", this::listen);
     }
 
@@ -178,13 +178,13 @@ public final class LiveList implements AutoCloseable {
                 isDone = isNew ? list.add(entry) : update(entry);
             } catch (Cancelled | Refusal refused) {
                 throw asServiceException(refused);
-            } catch (ServiceException away) {
-                isDone = !pace.isRequired();
-                noteFailure(away);
+            } catch (ServiceException unreachable) {
+                isDone = !timing.isRequired();
+                noteFailure(unreachable);
                 if (!isDone) {
-                    throw away;
+                    throw unreachable;
                 }
-                pokes.release();
+                wakeUps.release();
             }
             if (isDone) {
                 own.put(entry.field(), entry);
@@ -269,17 +269,17 @@ public final class LiveList implements AutoCloseable {
     }
 
     /** Reads the list at intervals, after a change, and with short pauses after a failure. */
-    private void keep() throws InterruptedException {
-        var wait = isAwayNow() ? pause : pace.wake();
-        pause = isAwayNow() ? doubled(pause) : RETRY_MIN;
-        if (pokes.tryAcquire(spread(wait), TimeUnit.NANOSECONDS) && !isAwayNow()) {
-            ticker.sleep(GAP);
+    private void refreshWhenDue() throws InterruptedException {
+        var wait = hasLastReadFailed() ? pause : timing.wakeInterval();
+        pause = hasLastReadFailed() ? doubled(pause) : RETRY_MIN;
+        if (wakeUps.tryAcquire(withJitter(wait), TimeUnit.NANOSECONDS) && !hasLastReadFailed()) {
+            ticker.sleep(DEBOUNCE);
         }
-        pokes.drainPermits();
-        keepUp();
+        wakeUps.drainPermits();
+        refreshNow();
     }
 
-    private void keepUp() {
+    private void refreshNow() {
         requests.lock();
         try {
             if (!closed) {
@@ -290,7 +290,7 @@ public final class LiveList implements AutoCloseable {
         }
     }
 
-    private boolean isAwayNow() {
+    private boolean hasLastReadFailed() {
         return last.failure() != null;
     }
 
@@ -300,7 +300,7 @@ public final class LiveList implements AutoCloseable {
     }
 
     /** Adds up to 20 % of jitter, so that processes do not all read at the same moment. */
-    private long spread(Duration wait) {
+    private long withJitter(Duration wait) {
         long nanos = wait.toNanos();
         return nanos - nanos / 5 + random.nextLong(1 + 2 * (nanos / 5));
     }
@@ -314,17 +314,17 @@ public final class LiveList implements AutoCloseable {
             renewIfDue();
             var read = new TreeMap<>(list.read());
             for (var entry : own.values()) {
-                var there = read.get(entry.field());
-                if (there == null) {
+                var stored = read.get(entry.field());
+                if (stored == null) {
                     list.add(entry);
-                } else if (!there.details().equals(entry.details())) {
+                } else if (!stored.details().equals(entry.details())) {
                     list.write(List.of(entry));
                 }
             }
             read.putAll(own);
             last = new Attempt(last.count() + 1, last.failed(), null);
             noteSuccess();
-            replace(new Listing(read, true, ticker.nanos(), returns));
+            replace(new Listing(read, true, ticker.nanos(), recoveries));
         } catch (Cancelled stopped) {
             throw stopped;
         } catch (ServiceException | Refusal failure) {
@@ -335,15 +335,15 @@ public final class LiveList implements AutoCloseable {
     }
 
     private void renewIfDue() {
-        if (pace.lease().isEmpty()) {
+        if (timing.lease().isEmpty()) {
             return;
         }
         long now = ticker.nanos();
-        long due = pace.lease().get().interval().toNanos();
+        long due = timing.lease().get().interval().toNanos();
         // The task may wake 20 % too early, and its next turn may be too late.
         if (!isRenewed || now - renewedNanos >= due - due / 4) {
             list.renew(own.values());
-            if (isRenewed && pace.maySweep(Duration.ofNanos(now - renewedNanos))) {
+            if (isRenewed && timing.maySweep(Duration.ofNanos(now - renewedNanos))) {
                 list.sweep();
             }
             renewedNanos = now;
@@ -359,21 +359,21 @@ public final class LiveList implements AutoCloseable {
     /** Logs one warning when the server becomes unreachable; further failures at debug. */
     private void noteFailure(RuntimeException failure) {
         LOG.log(
-                isAway ? Level.DEBUG : Level.WARNING,
+                isFailing ? Level.DEBUG : Level.WARNING,
                 "{0}; the last known state of {1} stays in use, retrying",
                 failure.getMessage(),
                 list.name());
-        isAway = true;
-        keeper.hindered(String.valueOf(failure.getMessage()));
+        isFailing = true;
+        refresher.hindered(String.valueOf(failure.getMessage()));
     }
 
     private void noteSuccess() {
-        if (isAway) {
+        if (isFailing) {
             LOG.log(Level.INFO, "{0} is read again", list.name());
-            returns++;
+            recoveries++;
         }
-        isAway = false;
-        keeper.recovered();
+        isFailing = false;
+        refresher.recovered();
     }
 
     /** Wakes the refresh task at each published change, and when the subscription breaks. */
@@ -383,7 +383,7 @@ public final class LiveList implements AutoCloseable {
             isUnsubscribed = false;
             listener.recovered();
             while (!closed) {
-                pokes.release();
+                wakeUps.release();
                 connection.await();
             }
         } catch (Refusal refusal) {
@@ -397,7 +397,7 @@ public final class LiveList implements AutoCloseable {
             listener.hindered(String.valueOf(refusal.getMessage()));
         } catch (ServiceException | IOException lost) {
             listener.hindered(String.valueOf(lost.getMessage()));
-            pokes.release();
+            wakeUps.release();
         }
         ticker.sleep(RETRY_MAX.dividedBy(4));
     }
@@ -416,7 +416,7 @@ public final class LiveList implements AutoCloseable {
         }
         if (!isStarted) {
             isStarted = true;
-            keeper.start();
+            refresher.start();
             if (!list.isStrict()) {
                 listener.start();
             }

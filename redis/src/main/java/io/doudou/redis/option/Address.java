@@ -26,7 +26,7 @@ public record Address(
     /** The valid forms, for error messages. */
     static final String RULE = "a host, host:port or redis://user:password@host:port/database";
 
-    private static final int USUAL_PORT = 6379;
+    private static final int DEFAULT_PORT = 6379;
     private static final int PORT_MAX = 65535;
     private static final String ENCRYPTED = "rediss://";
 
@@ -57,7 +57,7 @@ public record Address(
      */
     public static List<Address> list(String text) {
         return text.isBlank()
-                ? List.of(new Address("localhost", USUAL_PORT, false))
+                ? List.of(new Address("localhost", DEFAULT_PORT, false))
                 : Arrays.stream(text.split(",", -1)).map(String::strip).map(Address::of).toList();
     }
 
@@ -66,7 +66,7 @@ public record Address(
         if (!found.matches()) {
             throw wrong(text);
         }
-        var port = number(found, "port", USUAL_PORT);
+        var port = number(found, "port", DEFAULT_PORT);
         if (port > PORT_MAX) {
             throw wrong(text);
         }
@@ -83,9 +83,9 @@ public record Address(
         return Objects.requireNonNullElse(found.group(name), "");
     }
 
-    private static int number(Matcher found, String name, int usual) {
+    private static int number(Matcher found, String name, int fallback) {
         var text = text(found, name);
-        return text.isEmpty() ? usual : Integer.parseInt(text);
+        return text.isEmpty() ? fallback : Integer.parseInt(text);
     }
 
     /** Percent-decodes, but keeps plus signs, which {@code URLDecoder} would turn into spaces. */

@@ -36,9 +36,9 @@ import java.util.Optional;
 public final class TopicStream {
 
     /** How long messages are kept in a topic without groups, and how many. */
-    private static final Duration QUIET = Duration.ofMinutes(1);
+    private static final Duration UNSUBSCRIBED_TTL = Duration.ofMinutes(1);
 
-    private static final int QUIET_MAX = 1000;
+    private static final int UNSUBSCRIBED_MESSAGES_MAX = 1000;
 
     /** Prefixes of the groups of subscriptions without a queue, and of queues. */
     private static final String SINGLE = "alone:";
@@ -46,15 +46,15 @@ public final class TopicStream {
     private static final String QUEUE = "queue:";
 
     /** An idle time after which every member takes a message over. */
-    private static final Duration ABANDONED = Duration.ofDays(1);
+    private static final Duration ABANDONED_IDLE = Duration.ofDays(1);
 
     private static final int PENDING_MAX = 100;
 
     /** The largest usable id; the server skips the read for the very last one. */
-    private static final String LAST = "18446744073709551615-18446744073709551614";
+    private static final String MAX_ID = "18446744073709551615-18446744073709551614";
 
     /** After this time without a request a member is busy with a message, or dead. */
-    private static final Duration SIGN = Duration.ofSeconds(5);
+    private static final Duration ACTIVE_WITHIN = Duration.ofSeconds(5);
 
     private final Redis redis;
     private final String topic;
@@ -79,12 +79,16 @@ public final class TopicStream {
     /** Publishes messages in this order, until a consumer group is full. */
     public Stored publish(List<NewMessage> messages) {
         var arguments = new ArrayList<byte[]>();
-        arguments.addAll(List.of(text(keptMax), text(QUIET_MAX), text(QUIET.toMillis())));
+        arguments.addAll(
+                List.of(
+                        text(keptMax),
+                        text(UNSUBSCRIBED_MESSAGES_MAX),
+                        text(UNSUBSCRIBED_TTL.toMillis())));
         for (var message : messages) {
             arguments.add(message.header());
             arguments.add(message.body());
         }
-        var reply = Scripts.PUBLISH.run(redis, List.of(stream(), room()), arguments).list();
+        var reply = Scripts.PUBLISH.run(redis, List.of(stream(), limitsKey()), arguments).list();
         return new Stored((int) reply.getFirst().number(), reply.getLast().text());
     }
 
@@ -95,9 +99,9 @@ public final class TopicStream {
      * @return the newest id of the stream
      */
     public String join(Member member, String from, int waitingMax) {
-        var most = Math.min(waitingMax, keptMax);
-        var arguments = List.of(text(member.group()), text(member.name()), text(most), text(from));
-        return Scripts.JOIN.run(redis, List.of(stream(), room()), arguments).text();
+        var limit = Math.min(waitingMax, keptMax);
+        var arguments = List.of(text(member.group()), text(member.name()), text(limit), text(from));
+        return Scripts.JOIN.run(redis, List.of(stream(), limitsKey()), arguments).text();
     }
 
     /**
@@ -117,7 +121,7 @@ public final class TopicStream {
         }
         connection.send(List.of(command.add("STREAMS").add(stream()).add(from)));
         var reply = redis.require("XREADGROUP", connection.await(wait));
-        return reply.isNothing() ? List.of() : entries(reply.list().getFirst().list().getLast());
+        return reply.isNil() ? List.of() : entries(reply.list().getFirst().list().getLast());
     }
 
     /** Acknowledges messages of a group. */
@@ -129,33 +133,33 @@ public final class TopicStream {
     }
 
     /** Tells the server that this member is alive and still works on these messages. */
-    public void keep(Member member, int waitingMax, List<String> ids) {
-        var commands = new ArrayList<>(List.of(signOfLife(member)));
+    public void heartbeat(Member member, int waitingMax, List<String> ids) {
+        var commands = new ArrayList<>(List.of(heartbeatCommand(member)));
         if (!ids.isEmpty()) {
             commands.add(claim(member, Duration.ZERO).addAll(ids).add("JUSTID"));
         }
         // The last command, because a server whose memory is full refuses it.
-        var most = Math.min(waitingMax, keptMax);
-        commands.add(Command.of("HSETNX", room(), member.group()).add(most));
-        redis.ask(commands);
+        var limit = Math.min(waitingMax, keptMax);
+        commands.add(Command.of("HSETNX", limitsKey(), member.group()).add(limit));
+        redis.execute(commands);
     }
 
     /**
      * Before Redis 7.2 a member that waits without getting a message counts as idle. Reading its
      * own pending messages resets the idle time, so this reads those after the last possible id.
      */
-    private Command signOfLife(Member member) {
+    private Command heartbeatCommand(Member member) {
         return Command.of("XREADGROUP", "GROUP", member.group(), member.name())
-                .addAll(List.of("COUNT", "1", "STREAMS", stream(), LAST));
+                .addAll(List.of("COUNT", "1", "STREAMS", stream(), MAX_ID));
     }
 
     /** Takes over messages that no member has worked on for this time. */
     public List<StreamMessage> takeOver(Member member, Duration idle, int count) {
-        var question = Command.of("XPENDING", stream(), member.group(), "IDLE");
-        question.add(idle.toMillis()).add("-").add("+").add(count);
+        var query = Command.of("XPENDING", stream(), member.group(), "IDLE");
+        query.add(idle.toMillis()).add("-").add("+").add(count);
         // The server lists them in the order of the stream, and claims them in the given one.
         var deliveries = new LinkedHashMap<String, Long>();
-        for (var pending : redis.ask(question).list()) {
+        for (var pending : redis.execute(query).list()) {
             var parts = pending.list();
             deliveries.put(parts.getFirst().text(), parts.getLast().number());
         }
@@ -165,7 +169,7 @@ public final class TopicStream {
     private List<StreamMessage> claimed(
             Member member, Duration idle, Map<String, Long> deliveries) {
         var taken = new ArrayList<StreamMessage>();
-        for (var each : entries(redis.ask(claim(member, idle).addAll(deliveries.keySet())))) {
+        for (var each : entries(redis.execute(claim(member, idle).addAll(deliveries.keySet())))) {
             long count = 1 + deliveries.getOrDefault(each.id(), 0L);
             taken.add(new StreamMessage(each.id(), each.header(), each.body(), count));
         }
@@ -183,38 +187,40 @@ public final class TopicStream {
      */
     public void leave(Member member) {
         if (member.group().startsWith(SINGLE)) {
-            end(member.group());
+            deleteGroup(member.group());
             return;
         }
         handOver(member);
-        var others = maps(redis.ask(Command.of("XINFO", "CONSUMERS", stream(), member.group())));
+        var others =
+                maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), member.group())));
         if (others.stream()
                 .filter(other -> !text(other, "name").equals(member.name()))
-                .noneMatch(other -> idle(other).compareTo(SIGN) < 0)) {
-            redis.ask(Command.of("HDEL", room(), member.group()));
+                .noneMatch(other -> idle(other).compareTo(ACTIVE_WITHIN) < 0)) {
+            redis.execute(Command.of("HDEL", limitsKey(), member.group()));
         }
     }
 
     private void handOver(Member member) {
-        var question = Command.of("XPENDING", stream(), member.group(), "-", "+");
+        var query = Command.of("XPENDING", stream(), member.group(), "-", "+");
         var ids =
-                redis.ask(question.add(PENDING_MAX).add(member.name())).list().stream()
+                redis.execute(query.add(PENDING_MAX).add(member.name())).list().stream()
                         .map(pending -> pending.list().getFirst().text())
                         .toList();
         if (ids.isEmpty()) {
-            redis.ask(Command.of("XGROUP", "DELCONSUMER", stream(), member.group(), member.name()));
+            redis.execute(
+                    Command.of("XGROUP", "DELCONSUMER", stream(), member.group(), member.name()));
         } else {
             var claim = claim(member, Duration.ZERO).addAll(ids);
-            claim.add("IDLE").add(ABANDONED.toMillis()).add("RETRYCOUNT").add("0");
-            redis.ask(claim.add("JUSTID"));
+            claim.add("IDLE").add(ABANDONED_IDLE.toMillis()).add("RETRYCOUNT").add("0");
+            redis.execute(claim.add("JUSTID"));
         }
     }
 
-    private void end(String group) {
-        redis.ask(
+    private void deleteGroup(String group) {
+        redis.execute(
                 List.of(
                         Command.of("XGROUP", "DESTROY", stream(), group),
-                        Command.of("HDEL", room(), group)));
+                        Command.of("HDEL", limitsKey(), group)));
     }
 
     /**
@@ -222,26 +228,26 @@ public final class TopicStream {
      * without a queue, and no longer lets abandoned queues limit publishers.
      */
     public void sweep(Duration absence) {
-        for (var group : maps(redis.ask(Command.of("XINFO", "GROUPS", stream())))) {
+        for (var group : maps(redis.execute(Command.of("XINFO", "GROUPS", stream())))) {
             var name = text(group, "name");
-            var members = maps(redis.ask(Command.of("XINFO", "CONSUMERS", stream(), name)));
+            var members = maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), name)));
             var isAbandoned =
                     members.stream().allMatch(member -> idle(member).compareTo(absence) >= 0);
             if (isAbandoned && name.startsWith(SINGLE)) {
-                end(name);
+                deleteGroup(name);
             } else if (isAbandoned) {
-                redis.ask(Command.of("HDEL", room(), name));
+                redis.execute(Command.of("HDEL", limitsKey(), name));
             }
             members.stream()
                     .filter(member -> idle(member).compareTo(absence) >= 0)
                     .filter(member -> text(member, "pending").equals("0"))
-                    .forEach(member -> forget(name, text(member, "name")));
+                    .forEach(member -> deleteConsumer(name, text(member, "name")));
         }
     }
 
     /** Deletes a member without pending messages; those would be deleted with it. */
-    private void forget(String group, String member) {
-        redis.askAnyhow(Command.of("XGROUP", "DELCONSUMER", stream(), group, member));
+    private void deleteConsumer(String group, String member) {
+        redis.executeUnchecked(Command.of("XGROUP", "DELCONSUMER", stream(), group, member));
     }
 
     private static Duration idle(Map<String, Reply> member) {
@@ -294,7 +300,7 @@ public final class TopicStream {
         return "doudou:topic:" + topic;
     }
 
-    private String room() {
+    private String limitsKey() {
         return "doudou:room:" + topic;
     }
 

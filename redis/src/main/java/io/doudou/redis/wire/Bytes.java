@@ -7,21 +7,21 @@ import java.util.Arrays;
 /** A growing buffer for commands that are sent together. Not thread-safe. */
 final class Bytes {
 
-    private static final int FIRST = 1024;
+    private static final int INITIAL_CAPACITY = 1024;
 
     /** A buffer that has grown beyond this is not kept. */
     private static final int KEPT_MAX = 64 * 1024;
 
-    private byte[] bytes = new byte[FIRST];
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
 
     void write(int value) {
-        room(1);
+        ensureCapacity(1);
         bytes[length++] = (byte) value;
     }
 
     void write(byte[] more) {
-        room(more.length);
+        ensureCapacity(more.length);
         System.arraycopy(more, 0, bytes, length, more.length);
         length += more.length;
     }
@@ -34,12 +34,12 @@ final class Bytes {
         } finally {
             length = 0;
             if (bytes.length > KEPT_MAX) {
-                bytes = new byte[FIRST];
+                bytes = new byte[INITIAL_CAPACITY];
             }
         }
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (bytes.length - length < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + more));
         }

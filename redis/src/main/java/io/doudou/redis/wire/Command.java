@@ -8,24 +8,24 @@ import java.util.List;
 /** Builds one command with its arguments. Not thread-safe. */
 public final class Command {
 
-    private static final byte[] END = {'\r', '\n'};
+    private static final byte[] CRLF = {'\r', '\n'};
 
-    private final List<byte[]> words = new ArrayList<>();
+    private final List<byte[]> arguments = new ArrayList<>();
 
     private Command() {}
 
     /** Creates a command from its name and its first arguments. */
-    public static Command of(String... words) {
+    public static Command of(String... arguments) {
         var command = new Command();
-        for (var word : words) {
-            command.add(word);
+        for (var argument : arguments) {
+            command.add(argument);
         }
         return command;
     }
 
     /** Appends an argument. */
-    public Command add(String word) {
-        return add(word.getBytes(UTF_8));
+    public Command add(String argument) {
+        return add(argument.getBytes(UTF_8));
     }
 
     /** Appends an argument. */
@@ -34,8 +34,8 @@ public final class Command {
     }
 
     /** Appends an argument without copying it. */
-    public Command add(byte[] word) {
-        words.add(word);
+    public Command add(byte[] argument) {
+        arguments.add(argument);
         return this;
     }
 
@@ -47,20 +47,20 @@ public final class Command {
 
     /** The command name, for error messages. */
     String name() {
-        return new String(words.getFirst(), UTF_8);
+        return new String(arguments.getFirst(), UTF_8);
     }
 
     /** Encodes the command as a RESP array of bulk strings. */
     void write(Bytes out) {
         out.write('*');
-        out.write(Integer.toString(words.size()).getBytes(UTF_8));
-        out.write(END);
-        for (var word : words) {
+        out.write(Integer.toString(arguments.size()).getBytes(UTF_8));
+        out.write(CRLF);
+        for (var argument : arguments) {
             out.write('$');
-            out.write(Integer.toString(word.length).getBytes(UTF_8));
-            out.write(END);
-            out.write(word);
-            out.write(END);
+            out.write(Integer.toString(argument.length).getBytes(UTF_8));
+            out.write(CRLF);
+            out.write(argument);
+            out.write(CRLF);
         }
     }
 }

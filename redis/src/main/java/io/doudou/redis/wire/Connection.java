@@ -44,7 +44,7 @@ public final class Connection implements AutoCloseable {
                 commands.add(Command.of("SELECT").add(opened.database()));
             }
             commands.add(Command.of("PING"));
-            connection.requireAll(commands, connection.ask(commands));
+            connection.requireAll(commands, connection.execute(commands));
             return connection;
         } catch (IOException | RuntimeException failure) {
             connection.close();
@@ -60,7 +60,7 @@ public final class Connection implements AutoCloseable {
     }
 
     /** Pipelines the commands and returns their replies, including error replies. */
-    public List<Reply> ask(List<Command> commands) throws IOException {
+    public List<Reply> execute(List<Command> commands) throws IOException {
         send(commands);
         var replies = new ArrayList<Reply>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
@@ -86,7 +86,7 @@ public final class Connection implements AutoCloseable {
      * @param blocking the blocking time, to which the normal reply timeout is added
      */
     public Reply await(Duration blocking) throws IOException {
-        return read(Math.addExact(server.millis(), (int) blocking.toMillis()));
+        return read(Math.addExact(server.timeoutMillis(), (int) blocking.toMillis()));
     }
 
     private Reply read(int timeoutMillis) throws IOException {
@@ -94,7 +94,7 @@ public final class Connection implements AutoCloseable {
         try {
             return in.read();
         } finally {
-            restore(server.millis());
+            restore(server.timeoutMillis());
         }
     }
 
@@ -127,7 +127,7 @@ public final class Connection implements AutoCloseable {
     /** Whether the server still responds. */
     boolean isAlive() {
         try {
-            return !(ask(List.of(Command.of("PING"))).getFirst() instanceof Reply.Failure);
+            return !(execute(List.of(Command.of("PING"))).getFirst() instanceof Reply.Failure);
         } catch (IOException broken) {
             return false;
         }

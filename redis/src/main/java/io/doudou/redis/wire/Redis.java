@@ -50,23 +50,23 @@ public final class Redis implements AutoCloseable {
     }
 
     /** Sends one command and returns the reply; an error reply is thrown. */
-    public Reply ask(Command command) {
-        return ask(List.of(command)).getFirst();
+    public Reply execute(Command command) {
+        return execute(List.of(command)).getFirst();
     }
 
     /** Sends commands together and returns the replies; the first error reply is thrown. */
-    public List<Reply> ask(List<Command> commands) {
+    public List<Reply> execute(List<Command> commands) {
         return use(
                 connection -> {
-                    var replies = connection.ask(commands);
+                    var replies = connection.execute(commands);
                     connection.requireAll(commands, replies);
                     return replies;
                 });
     }
 
     /** Sends one command and returns the reply, which may be an error. */
-    public Reply askAnyhow(Command command) {
-        return use(connection -> connection.ask(List.of(command))).getFirst();
+    public Reply executeUnchecked(Command command) {
+        return use(connection -> connection.execute(List.of(command))).getFirst();
     }
 
     /**
@@ -92,7 +92,7 @@ public final class Redis implements AutoCloseable {
         requireOpen();
         acquire();
         try {
-            return use(use, taken());
+            return use(use, borrow());
         } finally {
             permits.release();
         }
@@ -108,24 +108,24 @@ public final class Redis implements AutoCloseable {
     }
 
     private <T> T use(Use<T> use, Connection connection) {
-        var isSound = false;
+        var isReusable = false;
         try {
             var result = use.use(connection);
-            isSound = true;
+            isReusable = true;
             return result;
         } catch (IOException failure) {
             throw lost(failure);
         } catch (Refusal refusal) {
-            isSound = !refusal.isOfTheServer();
+            isReusable = !refusal.needsReconnect();
             throw refusal;
         } finally {
-            giveBack(connection, isSound);
+            giveBack(connection, isReusable);
         }
     }
 
-    private void giveBack(Connection connection, boolean isSound) {
+    private void giveBack(Connection connection, boolean isReusable) {
         synchronized (idle) {
-            if (isSound && !closed) {
+            if (isReusable && !closed) {
                 idle.push(new Idle(connection, ticker.nanos()));
                 return;
             }
@@ -134,7 +134,7 @@ public final class Redis implements AutoCloseable {
     }
 
     /** A pooled connection that was used just now or still responds, else a new one. */
-    private Connection taken() {
+    private Connection borrow() {
         while (true) {
             Idle next;
             synchronized (idle) {

@@ -15,7 +15,7 @@ public final class Refusal extends RuntimeException {
      * Temporary errors: the server is loading, runs a script, lacks its primary or its replicas, or
      * is out of memory or disk space.
      */
-    private static final Set<String> PASSING =
+    private static final Set<String> TRANSIENT =
             Set.of(
                     "LOADING",
                     "BUSY",
@@ -43,7 +43,7 @@ public final class Refusal extends RuntimeException {
     /** The exception for an error reply: {@link Unreachable} if it is temporary, else a refusal. */
     static RuntimeException of(Server server, String command, String text) {
         var code = code(text);
-        if (PASSING.contains(code)) {
+        if (TRANSIENT.contains(code)) {
             return new Unreachable(
                     "redis at %s is not ready: %s; %s"
                             .formatted(server.name(), text, remedy(command, code)));
@@ -60,7 +60,7 @@ public final class Refusal extends RuntimeException {
     }
 
     /** Whether reconnecting may help, because the same name may soon resolve to a new primary. */
-    boolean isOfTheServer() {
+    boolean needsReconnect() {
         return code.equals("READONLY");
     }
 

@@ -16,20 +16,20 @@ public sealed interface Reply {
     record Failure(String text) implements Reply {}
 
     /** An integer. */
-    record Whole(long value) implements Reply {}
+    record IntegerReply(long value) implements Reply {}
 
     /** Text or bytes. */
     record Bulk(byte[] value) implements Reply {}
 
     /** An array. */
-    record Many(List<Reply> values) implements Reply {}
+    record ArrayReply(List<Reply> values) implements Reply {}
 
     /** A nil reply: a missing key or element, or a blocking command that timed out. */
-    record Nothing() implements Reply {}
+    record NilReply() implements Reply {}
 
     /** Whether this is a nil reply. */
-    default boolean isNothing() {
-        return this instanceof Nothing;
+    default boolean isNil() {
+        return this instanceof NilReply;
     }
 
     /**
@@ -40,8 +40,8 @@ public sealed interface Reply {
     default byte[] bytes() {
         return switch (this) {
             case Bulk bulk -> bulk.value();
-            case Whole whole -> Long.toString(whole.value()).getBytes(UTF_8);
-            case Failure _, Many _, Nothing _ -> throw unexpected("text");
+            case IntegerReply integer -> Long.toString(integer.value()).getBytes(UTF_8);
+            case Failure _, ArrayReply _, NilReply _ -> throw unexpected("text");
         };
     }
 
@@ -56,8 +56,8 @@ public sealed interface Reply {
      * @throws Malformed when it is something else
      */
     default long number() {
-        if (this instanceof Whole whole) {
-            return whole.value();
+        if (this instanceof IntegerReply integer) {
+            return integer.value();
         }
         throw unexpected("a number");
     }
@@ -69,9 +69,9 @@ public sealed interface Reply {
      */
     default List<Reply> list() {
         return switch (this) {
-            case Many many -> many.values();
-            case Nothing _ -> List.of();
-            case Bulk _, Whole _, Failure _ -> throw unexpected("a list");
+            case ArrayReply array -> array.values();
+            case NilReply _ -> List.of();
+            case Bulk _, IntegerReply _, Failure _ -> throw unexpected("a list");
         };
     }
 

@@ -55,9 +55,9 @@ final class RespReader {
         return switch (kind) {
             case '+' -> new Reply.Bulk(line().getBytes(UTF_8));
             case '-' -> new Reply.Failure(line());
-            case ':' -> new Reply.Whole(number());
+            case ':' -> new Reply.IntegerReply(number());
             case '$' -> bulk();
-            case '*' -> many(depth);
+            case '*' -> array(depth);
             default -> throw new ProtocolException("unknown reply type: byte " + kind);
         };
     }
@@ -65,7 +65,7 @@ final class RespReader {
     private Reply bulk() throws IOException {
         long length = number();
         if (length < 0) {
-            return new Reply.Nothing();
+            return new Reply.NilReply();
         }
         spend(length);
         var value = new byte[(int) length];
@@ -81,10 +81,10 @@ final class RespReader {
         return new Reply.Bulk(value);
     }
 
-    private Reply many(int depth) throws IOException {
+    private Reply array(int depth) throws IOException {
         long count = number();
         if (count < 0) {
-            return new Reply.Nothing();
+            return new Reply.NilReply();
         }
         if (depth >= DEPTH_MAX) {
             throw new ProtocolException("lists are nested deeper than " + DEPTH_MAX);
@@ -94,7 +94,7 @@ final class RespReader {
         for (long i = 0; i < count; i++) {
             values.add(reply(depth + 1));
         }
-        return new Reply.Many(values);
+        return new Reply.ArrayReply(values);
     }
 
     private long number() throws IOException {

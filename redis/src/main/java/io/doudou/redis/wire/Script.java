@@ -25,9 +25,9 @@ public final class Script {
      * @param arguments the script's {@code ARGV}
      */
     public Reply run(Redis redis, List<String> keys, List<byte[]> arguments) {
-        var known = redis.askAnyhow(command("EVALSHA", digest, keys, arguments));
+        var known = redis.executeUnchecked(command("EVALSHA", digest, keys, arguments));
         if (known instanceof Reply.Failure failure && failure.text().startsWith("NOSCRIPT")) {
-            return redis.ask(command("EVAL", text, keys, arguments));
+            return redis.execute(command("EVAL", text, keys, arguments));
         }
         return redis.require("EVAL", known);
     }

@@ -39,11 +39,11 @@ public record Server(
     /**
      * Reads the server from settings.
      *
-     * @param general the option with the address when {@code GDD_REDIS_ADDRESS} is not set
+     * @param fallbackOption the option with the address when {@code GDD_REDIS_ADDRESS} is not set
      * @throws IllegalArgumentException naming the option, the value and the rule it breaks
      */
-    public static Server of(Settings settings, Option<String> general) {
-        var addresses = addresses(settings, general);
+    public static Server of(Settings settings, Option<String> fallbackOption) {
+        var addresses = addresses(settings, fallbackOption);
         var isTls = addresses.stream().anyMatch(Address::isEncrypted);
         return new Server(
                 addresses,
@@ -54,8 +54,8 @@ public record Server(
                 settings.get(RedisOptions.TIMEOUT));
     }
 
-    private static List<Address> addresses(Settings settings, Option<String> general) {
-        var all = Address.list(settings.get(RedisOptions.ADDRESS, general));
+    private static List<Address> addresses(Settings settings, Option<String> fallbackOption) {
+        var all = Address.list(settings.get(RedisOptions.ADDRESS, fallbackOption));
         return settings.get(RedisOptions.TLS) ? all.stream().map(Address::encrypted).toList() : all;
     }
 
@@ -103,8 +103,8 @@ public record Server(
         try {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
             socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-            socket.connect(new InetSocketAddress(address.host(), address.port()), millis());
-            socket.setSoTimeout(millis());
+            socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis());
+            socket.setSoTimeout(timeoutMillis());
             return address.isEncrypted() ? encrypted(socket, address, tls.orElseThrow()) : socket;
         } catch (IOException | RuntimeException failure) {
             socket.close();
@@ -112,7 +112,7 @@ public record Server(
         }
     }
 
-    int millis() {
+    int timeoutMillis() {
         return Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
     }
 

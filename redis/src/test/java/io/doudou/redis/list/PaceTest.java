@@ -12,7 +12,7 @@ class PaceTest {
 
     @Test
     void aProcessThatWasLateItselfRemovesNoExpiredEntries() {
-        var pace = Pace.of(Settings.none());
+        var pace = ListTiming.of(Settings.none());
         assertThat(pace.maySweep(Duration.ofMillis(2400))).isTrue();
         assertThat(pace.maySweep(Duration.ofSeconds(7))).isFalse();
     }

@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 /** Stores loans in a database. The catalog may run in this process or in another. */
 final class StoredLoans implements LoanService {
 
-    private static final String ALL_AWAY = "All copies are on loan.";
-    private static final Duration TIME = Duration.ofDays(14);
+    private static final String ALL_ON_LOAN = "All copies are on loan.";
+    private static final Duration LOAN_PERIOD = Duration.ofDays(14);
 
     private final CatalogService catalog;
     private final LoanEvents events;
@@ -57,14 +57,14 @@ final class StoredLoans implements LoanService {
         var book = catalog.getBook(request.bookId());
         return database.transaction(
                 () -> {
-                    var away = copiesAway(book.id());
+                    var onLoan = copiesOnLoan(book.id());
                     int copy =
                             IntStream.rangeClosed(1, book.copies())
-                                    .filter(number -> !away.contains(number))
+                                    .filter(number -> !onLoan.contains(number))
                                     .findFirst()
-                                    .orElseThrow(() -> new Fault(409, "book.away", ALL_AWAY));
+                                    .orElseThrow(() -> new Fault(409, "book.away", ALL_ON_LOAN));
                     var loan = loans.insert(newLoan(book, copy));
-                    events.copiesChanged(new LoanEvents.Copies(book.id(), away.size() + 1));
+                    events.copiesChanged(new LoanEvents.Copies(book.id(), onLoan.size() + 1));
                     return Created.at("/loans/" + loan.id(), loan.shown());
                 });
     }
@@ -76,13 +76,13 @@ final class StoredLoans implements LoanService {
     }
 
     private StoredLoan newLoan(Book book, int copy) {
-        var due = clock.instant().plus(TIME).truncatedTo(ChronoUnit.SECONDS);
+        var due = clock.instant().plus(LOAN_PERIOD).truncatedTo(ChronoUnit.SECONDS);
         return new StoredLoan(0, book.id(), copy, book.title(), reader(), due, null, false);
     }
 
-    private Set<Integer> copiesAway(long bookId) {
-        var isAway = STORED_LOAN.BOOK_ID.eq(bookId).and(STORED_LOAN.COPY.isNotNull());
-        return loans.select(isAway).stream().map(StoredLoan::copy).collect(toSet());
+    private Set<Integer> copiesOnLoan(long bookId) {
+        var isOnLoan = STORED_LOAN.BOOK_ID.eq(bookId).and(STORED_LOAN.COPY.isNotNull());
+        return loans.select(isOnLoan).stream().map(StoredLoan::copy).collect(toSet());
     }
 
     @Override
@@ -103,8 +103,8 @@ final class StoredLoans implements LoanService {
                     }
                     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
                     loans.update(loan.returned(now));
-                    int left = copiesAway(loan.bookId()).size();
-                    events.copiesChanged(new LoanEvents.Copies(loan.bookId(), left));
+                    int stillOnLoan = copiesOnLoan(loan.bookId()).size();
+                    events.copiesChanged(new LoanEvents.Copies(loan.bookId(), stillOnLoan));
                     return loan.returned(now).shown();
                 });
     }

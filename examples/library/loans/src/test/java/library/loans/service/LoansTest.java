@@ -75,7 +75,7 @@ class LoansTest {
 
     // region: clock
     @Test
-    void aMemberIsRemindedWhenTheTimeIsOver() throws Exception {
+    void aMemberIsRemindedOfAnOverdueLoan() throws Exception {
         var loan = lend(7);
         clock.awaitSleepers(1);
         clock.advance(Duration.ofDays(15));
@@ -111,7 +111,7 @@ class LoansTest {
     }
 
     @Test
-    void whatIsUnknownToOthersIsAFaultOfTheirs() {
+    void aFaultOfTheCatalogReachesTheCaller() {
         var unknown = new Fault(404, "book.unknown", "There is no book 8.");
         catalog.when(it -> it.getBook(8)).fail(unknown);
 

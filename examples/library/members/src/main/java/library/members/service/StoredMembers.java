@@ -32,18 +32,18 @@ final class StoredMembers implements MemberService, ReminderEvents {
     public Created<Card> signUp(NewMember member) {
         var card = UUID.randomUUID().toString();
         var added = members.insert(new StoredMember(0, member.name(), member.email(), card));
-        return Created.at("/holder", new Card(card, shown(added)));
+        return Created.at("/holder", new Card(card, toMember(added)));
     }
 
     @Override
     public Member getHolder(String card) {
         return members.select(STORED_MEMBER.CARD.eq(card)).stream()
                 .findFirst()
-                .map(StoredMembers::shown)
+                .map(StoredMembers::toMember)
                 .orElseThrow(() -> new Fault(401, "card.unknown", "Nobody has this card."));
     }
 
-    private static Member shown(StoredMember member) {
+    private static Member toMember(StoredMember member) {
         return new Member(member.id(), member.name(), member.email());
     }
 

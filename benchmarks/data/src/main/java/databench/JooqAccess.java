@@ -1,0 +1,112 @@
+package databench;
+
+import static databench.ItemTable.ITEM;
+
+import org.jooq.DSLContext;
+import org.jooq.InsertValuesStep6;
+import org.jooq.Record;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/** jOOQ as its manual shows it. */
+record JooqAccess(DSLContext jooq) implements DataAccess {
+
+    @Override
+    public String name() {
+        return "jooq";
+    }
+
+    private InsertValuesStep6<Record, String, String, LocalDate, BigDecimal, Integer, Instant>
+            into() {
+        return jooq.insertInto(
+                ITEM,
+                ITEM.TITLE,
+                ITEM.AUTHOR,
+                ITEM.PUBLISHED,
+                ITEM.PRICE,
+                ITEM.STOCK,
+                ITEM.CHANGED);
+    }
+
+    @Override
+    public long insert(Item item) {
+        return into().values(
+                        item.title(),
+                        item.author(),
+                        item.published(),
+                        item.price(),
+                        item.stock(),
+                        item.changed())
+                .returningResult(ITEM.ID)
+                .fetchSingle()
+                .value1();
+    }
+
+    @Override
+    public int insertAll(List<Item> items) {
+        jooq.transaction(
+                transaction -> {
+                    var any = Item.number(0);
+                    var batch =
+                            transaction
+                                    .dsl()
+                                    .batch(
+                                            into().values(
+                                                            any.title(),
+                                                            any.author(),
+                                                            any.published(),
+                                                            any.price(),
+                                                            any.stock(),
+                                                            any.changed()));
+                    for (var item : items) {
+                        batch.bind(
+                                item.title(),
+                                item.author(),
+                                item.published(),
+                                item.price(),
+                                item.stock(),
+                                item.changed());
+                    }
+                    batch.execute();
+                });
+        return items.size();
+    }
+
+    @Override
+    public Item get(long id) {
+        return jooq.selectFrom(ITEM).where(ITEM.ID.eq(id)).fetchSingle(JooqAccess::read);
+    }
+
+    @Override
+    public List<Item> select(int stock) {
+        return jooq.selectFrom(ITEM)
+                .where(ITEM.STOCK.lt(stock))
+                .orderBy(ITEM.ID)
+                .fetch(JooqAccess::read);
+    }
+
+    @Override
+    public long page(int stock, int page) {
+        var items =
+                jooq.selectFrom(ITEM)
+                        .where(ITEM.STOCK.lt(stock))
+                        .orderBy(ITEM.ID)
+                        .limit((page - 1) * 20, 20)
+                        .fetch(JooqAccess::read);
+        return items.size() + jooq.fetchCount(ITEM, ITEM.STOCK.lt(stock));
+    }
+
+    private static Item read(Record row) {
+        return new Item(
+                row.get(ITEM.ID),
+                row.get(ITEM.TITLE),
+                row.get(ITEM.AUTHOR),
+                row.get(ITEM.PUBLISHED),
+                row.get(ITEM.PRICE),
+                row.get(ITEM.STOCK),
+                row.get(ITEM.CHANGED));
+    }
+}

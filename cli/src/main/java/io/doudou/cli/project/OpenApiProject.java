@@ -1,0 +1,94 @@
+package io.doudou.cli.project;
+
+import io.doudou.openapi.DocumentSources;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A Maven project that serves an OpenAPI document: {@code doudou svc init --from openapi.yaml}. Its
+ * implementations are empty; {@code svc http} adds their methods and tests.
+ *
+ * @param sources the interfaces and records of the document
+ * @param document the document's name, for a comment
+ */
+public record OpenApiProject(DocumentSources sources, String document, String doudouVersion) {
+
+    private static final String LONG_URI_SETTING =
+            """
+
+            # Documents allow long texts in addresses, which are a 414 otherwise.
+            GDD_HTTP_URI_BYTES_MAX=1MiB
+            """;
+
+    /** The files of the project. */
+    public List<Skeleton.File> files(Names names) {
+        var files = new ArrayList<Skeleton.File>();
+        var pom = new FilePom(List.of(), doudouVersion);
+        files.add(pom.file(names, mainClass()));
+        var folder = "src/main/java/" + names.packagePath() + "/";
+        sources.files().forEach((name, text) -> files.add(new Skeleton.File(folder + name, text)));
+        for (var service : sources.services()) {
+            var text = implementation(names, service);
+            files.add(new Skeleton.File(folder + service + "Impl.java", text));
+        }
+        files.add(new Skeleton.File(folder + mainClass() + ".java", main(names)));
+        for (var file : Skeleton.ofOneModule(names, doudouVersion).files()) {
+            files.add(withSettings(file));
+        }
+        return files;
+    }
+
+    /** A document may have a schema {@code Main}. */
+    private String mainClass() {
+        return sources.files().containsKey("Main.java") ? "ServiceMain" : "Main";
+    }
+
+    /** Adds the settings that the document needs to {@code .env} and the Dockerfile. */
+    private Skeleton.File withSettings(Skeleton.File file) {
+        var logins = new ExampleLogins(sources.logins());
+        var text = file.content();
+        var content =
+                switch (file.path()) {
+                    case ".env" -> text + LONG_URI_SETTING + logins.settings();
+                    case "Dockerfile" ->
+                            text.replace("\nEXPOSE ", "\n" + logins.environment() + "EXPOSE ");
+                    default -> text;
+                };
+        return new Skeleton.File(file.path(), content);
+    }
+
+    private static String implementation(Names names, String service) {
+        return """
+        package %s;
+
+        /** Responds with examples until it is written. */
+        public final class %2$sImpl implements %2$s {
+        }
+        """
+                .formatted(names.packageName(), service);
+    }
+
+    private String main(Names names) {
+        var line = "                .serve(%1$sRoutes.of(new %1$sImpl()))\n";
+        var served = sources.services().stream().map(line::formatted).collect(Collectors.joining());
+        return """
+        package %s;
+
+        import io.doudou.app.Application;
+
+        /** Serves what %s describes. */
+        public final class %3$s {
+
+            private %3$s() {}
+
+            public static void main(String[] args) {
+                Application.from(args)
+        %4$s                .run();
+            }
+        }
+        """
+                .formatted(names.packageName(), document, mainClass(), served);
+    }
+}

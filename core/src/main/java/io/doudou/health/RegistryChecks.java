@@ -1,0 +1,49 @@
+package io.doudou.health;
+
+import io.doudou.registry.Node;
+import io.doudou.registry.Service;
+
+import java.util.stream.Collectors;
+
+/** Checks of the registry. */
+final class RegistryChecks {
+
+    private RegistryChecks() {}
+
+    /**
+     * Returns when the registry responds.
+     *
+     * @throws io.doudou.fault.ServiceException when it does not
+     */
+    static void responds(Surroundings surroundings) {
+        surroundings.registry().list();
+    }
+
+    /**
+     * Returns when the registry finds every node of this program.
+     *
+     * @throws IllegalStateException naming those that are missing
+     */
+    static void listsOwnNodes(Surroundings surroundings) {
+        if (surroundings.announced().isEmpty()) {
+            throw new IllegalStateException("this program announces no service");
+        }
+        var lost =
+                surroundings.announced().stream()
+                        .filter(own -> !isFound(own, surroundings))
+                        .map(Service::name)
+                        .collect(Collectors.joining(", "));
+        if (!lost.isEmpty()) {
+            throw new IllegalStateException("the registry does not know this node of " + lost);
+        }
+    }
+
+    private static boolean isFound(Service own, Surroundings surroundings) {
+        var ids =
+                surroundings.registry().lookup(own.name()).stream()
+                        .flatMap(version -> version.nodes().stream())
+                        .map(Node::id)
+                        .collect(Collectors.toSet());
+        return own.nodes().stream().map(Node::id).allMatch(ids::contains);
+    }
+}

@@ -1,0 +1,86 @@
+package io.doudou.generator.read;
+
+import io.doudou.generator.model.AccessRule;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+
+/**
+ * Reads the access rule of a method from the Jakarta security annotations: on the method, otherwise
+ * on the declaring interface, otherwise on the service interface.
+ */
+final class AccessRuleReader {
+
+    private static final String PACKAGE = "jakarta.annotation.security.";
+    private static final String ANYONE = PACKAGE + "PermitAll";
+    private static final String IN_ROLE = PACKAGE + "RolesAllowed";
+    private static final String NOBODY = PACKAGE + "DenyAll";
+
+    /** The role that every authenticated caller has (Jakarta Servlet, 13.8). */
+    private static final String ALL_ROLES = "**";
+
+    private final ReaderContext context;
+
+    AccessRuleReader(ReaderContext context) {
+        this.context = context;
+    }
+
+    AccessRule read(ExecutableElement method, TypeElement service, Site here) {
+        for (var element : List.<Element>of(method, declaring(method, service), service)) {
+            var rule = read(element, here);
+            if (rule.kind() != AccessRule.Kind.UNSAID) {
+                return rule;
+            }
+        }
+        return AccessRule.UNSAID;
+    }
+
+    private static Element declaring(ExecutableElement method, TypeElement service) {
+        return method.getEnclosingElement() instanceof TypeElement type ? type : service;
+    }
+
+    private AccessRule read(Element element, Site here) {
+        var explicit =
+                Stream.of(ANYONE, IN_ROLE, NOBODY)
+                        .filter(name -> context.annotations().has(element, name))
+                        .toList();
+        if (explicit.size() > 1) {
+            context.reportError(
+                    here,
+                    "keep one of @PermitAll, @RolesAllowed and @DenyAll: they are mutually"
+                            + " exclusive");
+        }
+        if (explicit.isEmpty()) {
+            return AccessRule.UNSAID;
+        }
+        return switch (explicit.getFirst()) {
+            case ANYONE -> new AccessRule(AccessRule.Kind.ANYONE, List.of());
+            case NOBODY -> new AccessRule(AccessRule.Kind.NOBODY, List.of());
+            default -> inRole(roles(element), here);
+        };
+    }
+
+    private List<String> roles(Element element) {
+        var annotation = context.annotations().find(element, IN_ROLE).orElseThrow();
+        return Annotations.texts(context.annotations().value(annotation, "value"));
+    }
+
+    private AccessRule inRole(List<String> roles, Site here) {
+        if (roles.isEmpty()) {
+            context.reportError(here, "the list of roles is empty: name a role, or write @DenyAll");
+        }
+        for (var role : roles) {
+            if (role.isBlank() || !role.equals(role.strip())) {
+                context.reportError(
+                        here, "no caller has the role \"" + role + "\": check the spaces in it");
+            }
+        }
+        return roles.contains(ALL_ROLES)
+                ? new AccessRule(AccessRule.Kind.LOGGED_IN, List.of())
+                : new AccessRule(AccessRule.Kind.IN_ROLE, roles.stream().distinct().toList());
+    }
+}

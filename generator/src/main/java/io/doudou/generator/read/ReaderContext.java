@@ -1,0 +1,40 @@
+package io.doudou.generator.read;
+
+import io.doudou.generator.model.Options;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.util.Elements;
+
+/**
+ * The context that all readers of one service share.
+ *
+ * @param elements of this compilation
+ * @param problems everything that was found so far
+ * @param comments of this compilation
+ */
+record ReaderContext(
+        Elements elements,
+        Options options,
+        Annotations annotations,
+        SourceFiles sources,
+        Problems problems,
+        Comments comments) {
+
+    static ReaderContext of(Elements elements, Options options, Comments comments) {
+        return new ReaderContext(
+                elements,
+                options,
+                new Annotations(elements),
+                new SourceFiles(elements),
+                new Problems(),
+                comments);
+    }
+
+    DocComment comment(Element element) {
+        return comments.find(element);
+    }
+
+    void reportError(Site site, String message) {
+        problems.add(site, message);
+    }
+}

@@ -1,0 +1,103 @@
+package io.doudou.http.inbound;
+
+import io.doudou.http.loop.WritablePoll;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.FileRegion;
+import io.netty.channel.unix.UnixChannel;
+import io.netty.util.AbstractReferenceCounted;
+
+import java.nio.channels.WritableByteChannel;
+
+/**
+ * Detects when a socket is writable again: an empty write that waits in the connection's queue
+ * behind earlier bytes. Confined to its event loop.
+ *
+ * <p>Netty lets a file region write itself to the socket, and retries one that writes nothing when
+ * the system reports the socket as writable.
+ */
+public final class WritableProbe extends AbstractReferenceCounted implements FileRegion {
+
+    private boolean wasCalled;
+    private boolean isWritable;
+
+    /**
+     * Calls {@code ready} on the loop when all earlier bytes are sent and the socket is writable;
+     * never if the connection closes first.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+    public static void await(Channel channel, Runnable ready) {
+        var isPolled = channel instanceof UnixChannel;
+        Object last = isPolled ? Unpooled.EMPTY_BUFFER : new WritableProbe();
+        // Writes from the first handler, bypassing TLS, which accepts only byte buffers.
+        channel.pipeline()
+                .firstContext()
+                .writeAndFlush(last)
+                .addListener(
+                        sent -> {
+                            if (!sent.isSuccess()) {
+                                return;
+                            }
+                            if (isPolled) {
+                                WritablePoll.await((UnixChannel) channel, ready);
+                            } else {
+                                ready.run();
+                            }
+                        });
+    }
+
+    @Override
+    public long transferTo(WritableByteChannel socket, long position) {
+        isWritable = wasCalled;
+        wasCalled = true;
+        return transferred();
+    }
+
+    /** Netty considers a region sent when it has transferred this many bytes. */
+    @Override
+    public long count() {
+        return 1;
+    }
+
+    @Override
+    public long transferred() {
+        return isWritable ? 1 : 0;
+    }
+
+    @Override
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Netty calls it by this name.
+    public long transfered() {
+        return transferred();
+    }
+
+    @Override
+    public long position() {
+        return 0;
+    }
+
+    @Override
+    public FileRegion retain() {
+        super.retain();
+        return this;
+    }
+
+    @Override
+    public FileRegion retain(int increment) {
+        super.retain(increment);
+        return this;
+    }
+
+    @Override
+    public FileRegion touch() {
+        return this;
+    }
+
+    @Override
+    public FileRegion touch(Object hint) {
+        return this;
+    }
+
+    @Override
+    protected void deallocate() {}
+}

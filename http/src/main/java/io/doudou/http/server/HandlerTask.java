@@ -1,0 +1,152 @@
+package io.doudou.http.server;
+
+import io.doudou.http.Body;
+import io.doudou.http.FieldList;
+import io.doudou.http.Handler;
+import io.doudou.http.Request;
+import io.doudou.http.Response;
+import io.doudou.http.inbound.RequestHead;
+import io.doudou.http.items.ItemFormat;
+import io.doudou.http.memory.MemoryBudget;
+import io.doudou.http.protocol.PieceStream;
+import io.doudou.http.protocol.TakenOver;
+import io.doudou.http.text.HeaderNames;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.OptionalLong;
+
+/**
+ * The task of a handler's thread for one exchange: runs the handler and reads the response body
+ * while it is sent. Sends small responses itself if possible; the loop sends the others.
+ *
+ * @param direct null when only the loop may send the response
+ */
+record HandlerTask(
+        ServerExchange exchange,
+        MemoryBudget budget,
+        ExchangeConnection connection,
+        @Nullable DirectResponse direct,
+        Handler handler,
+        Request request)
+        implements Runnable {
+
+    /** A response in memory up to this size is sent in one piece. */
+    private static final int WHOLE_BYTES_MAX = 256 << 10;
+
+    private static final Logger LOG = System.getLogger(HandlerTask.class.getName());
+
+    @Override
+    public void run() {
+        var response = response();
+        if (response != null && (direct == null || !direct.send(response))) {
+            exchange.handOverResponse(response);
+        }
+    }
+
+    /** The response that is still to be sent; null when its body was streamed from here. */
+    private @Nullable Response response() {
+        try {
+            return respond(handler.handle(request));
+        } catch (Throwable failure) {
+            return exchange.failed(failure);
+        }
+    }
+
+    private @Nullable Response respond(Response response) throws IOException {
+        return switch (response.body()) {
+            case Body.Stream taken when taken.content() instanceof TakenOver -> response;
+            case Body.Stream unused when !response.mayHaveBody() -> {
+                close(unused);
+                yield response;
+            }
+            case Body.Stream stream when isSmall(stream) && !exchange.isHead() ->
+                    response.with(new Body.Bytes(content(stream)));
+            case Body.Stream stream -> send(response, stream, MemoryBudget.SMALL_BYTES);
+            case Body.Bytes bytes when response.mayHaveBody() && isLarge(bytes) -> {
+                var size = bytes.content().length;
+                var in = new ByteArrayInputStream(bytes.content());
+                yield send(response, new Body.Stream(OptionalLong.of(size), in), size);
+            }
+            case Body.Bytes bytes -> response;
+            case Body.None none -> response;
+        };
+    }
+
+    private static boolean isSmall(Body.Stream stream) {
+        return stream.size().orElse(Long.MAX_VALUE) <= BodySender.ALLOWANCE_INITIAL;
+    }
+
+    /** A small body is read before anything is sent, so that a failure can still be a 500. */
+    private static byte[] content(Body.Stream stream) throws IOException {
+        try (stream) {
+            var size = (int) stream.size().orElseThrow();
+            var content = stream.content().readNBytes(size + 1);
+            if (content.length != size) {
+                throw new IOException(
+                        "the stream "
+                                + (content.length < size ? "ended before" : "goes on behind")
+                                + " its size of "
+                                + size
+                                + " bytes");
+            }
+            return content;
+        }
+    }
+
+    private static boolean isLarge(Body.Bytes bytes) {
+        return bytes.content().length > WHOLE_BYTES_MAX;
+    }
+
+    private static void close(Body.Stream body) {
+        try {
+            body.close();
+        } catch (IOException | RuntimeException | Error failure) {
+            LOG.log(Level.WARNING, "cannot close the body of a response", failure);
+        }
+    }
+
+    /**
+     * Sends a response with a streamed body.
+     *
+     * @param heldBytes the memory that the response needs until the client has read all of it
+     */
+    private @Nullable Response send(Response response, Body.Stream body, long heldBytes) {
+        if (!budget.tryTake(heldBytes)) {
+            close(body);
+            return exchange.failed(MemoryBudget.exhausted());
+        }
+        try {
+            var size = body.size().orElse(RequestHead.UNKNOWN);
+            var type = FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE);
+            var format = ItemFormat.of(type);
+            var pieces = body.content() instanceof PieceStream stream ? stream : null;
+            var out = new BodySender(exchange::onLoop, connection, budget, format, pieces, size);
+            out.setTrailers(response.trailers());
+            if (!exchange.onLoop(() -> exchange.sendHeaders(response, size, out))) {
+                out.abort();
+            }
+            copy(body, out);
+            return null;
+        } finally {
+            budget.giveBack(heldBytes);
+        }
+    }
+
+    private void copy(Body.Stream body, BodySender out) {
+        try {
+            if (!exchange.isHead()) {
+                out.copy(body.content());
+            }
+            exchange.onLoop(exchange::sendEnd);
+        } catch (Throwable failure) {
+            exchange.onLoop(() -> exchange.abortResponse(failure));
+        } finally {
+            close(body);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.doudou.management;
+
+import io.doudou.figure.Figure;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes metrics in the text format of Prometheus. */
+final class MetricsText {
+
+    /** Integers up to this one are exact in a double. */
+    private static final double EXACT_MAX = 1L << 53;
+
+    private MetricsText() {}
+
+    /**
+     * Writes metrics; those of one name stand together below one header, as the format requires.
+     */
+    static String of(List<Figure> figures) {
+        var byName = new LinkedHashMap<String, List<Figure>>();
+        for (var figure : figures) {
+            byName.computeIfAbsent(figure.name(), name -> new ArrayList<>()).add(figure);
+        }
+        var text = new StringBuilder();
+        byName.values().forEach(family -> write(text, family));
+        return text.toString();
+    }
+
+    private static void write(StringBuilder text, List<Figure> family) {
+        var first = family.getFirst();
+        head(text, first.name(), first.kind().name().toLowerCase(Locale.ROOT), first.help());
+        for (var figure : family) {
+            text.append(figure.name()).append(labels(figure.labels())).append(' ');
+            text.append(number(figure.value())).append('\n');
+        }
+    }
+
+    /** Writes the two comment lines above the metrics of one name. */
+    static void head(StringBuilder text, String name, String type, String help) {
+        var escaped = help.replace("\\", "\\\\").replace("\n", "\\n");
+        text.append("# HELP ").append(name).append(' ').append(escaped).append('\n');
+        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    }
+
+    private static String labels(Map<String, String> labels) {
+        return labels.isEmpty()
+                ? ""
+                : new TreeMap<>(labels)
+                        .entrySet().stream()
+                                .map(label -> label.getKey() + "=" + quoted(label.getValue()))
+                                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** The value of a label between quotes. */
+    static String quoted(String value) {
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
+
+    /** A whole number without a decimal point, as usual for counts. */
+    static Number number(double value) {
+        var isWhole = value == Math.rint(value) && Math.abs(value) <= EXACT_MAX;
+        return isWhole ? (Number) (long) value : (Number) value;
+    }
+}

@@ -1,0 +1,100 @@
+package io.doudou.openapi;
+
+import io.doudou.openapi.Method.Annotation;
+import io.doudou.openapi.Operations.Operation;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The status and body with which a service rejects invalid requests: those that most of its
+ * operations document.
+ *
+ * @param errorBody the error body, if it is JSON other than problem details
+ */
+record Rejections(String status, Optional<Media> errorBody) {
+
+    private static final String DEFAULT_STATUS = "400";
+
+    /** The statuses that may describe an invalid request, in order of preference. */
+    private static final List<String> RESPONSES =
+            List.of("400", "422", "4XX", "4xx", "default", "405", "404", "409", "406", "415");
+
+    /** Finds the most frequent status and body. */
+    static Rejections of(List<Operation> operations) {
+        var status =
+                mostFrequent(
+                        operations.stream()
+                                .filter(each -> response(each).isPresent())
+                                .map(each -> status(each)),
+                        each -> each);
+        var errorBody =
+                mostFrequent(
+                        operations.stream().flatMap(each -> errorBody(each).stream()),
+                        each -> each.schema().target().value());
+        return new Rejections(status.orElse(DEFAULT_STATUS), errorBody);
+    }
+
+    static <T> Optional<T> mostFrequent(Stream<T> all, Function<T, Object> key) {
+        Map<Object, List<T>> groups =
+                all.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+        return groups.values().stream()
+                .max(Comparator.comparingInt(Collection::size))
+                .map(List::getFirst);
+    }
+
+    /** The {@code Status} annotation of the interface; empty for 400. */
+    Optional<Annotation> annotation() {
+        return status.equals(DEFAULT_STATUS)
+                ? Optional.empty()
+                : Optional.of(status("invalid = " + status));
+    }
+
+    /**
+     * The {@code Status} annotation of a method; empty if that of the interface is enough.
+     *
+     * @param success the success status; empty for the default
+     */
+    Optional<Annotation> annotation(Operation operation, String success) {
+        var own = response(operation).isPresent() ? status(operation) : status;
+        if (own.equals(status)) {
+            return success.isEmpty() ? Optional.empty() : Optional.of(status(success));
+        }
+        var before = success.isEmpty() ? "" : "value = " + success + ", ";
+        return Optional.of(status(before + "invalid = " + own));
+    }
+
+    private static Annotation status(String members) {
+        return new Annotation("io.doudou.service.Status", members, true);
+    }
+
+    private static String status(Operation operation) {
+        return response(operation)
+                .map(Node::name)
+                .filter(name -> name.matches("\\d+"))
+                .orElse(DEFAULT_STATUS);
+    }
+
+    private static Optional<Media> errorBody(Operation operation) {
+        return response(operation)
+                .flatMap(Node::resolved)
+                .map(each -> each.at("content").members())
+                .filter(content -> !content.isEmpty())
+                .map(Media::of)
+                .filter(media -> media.kind() == Media.Kind.JSON)
+                .filter(media -> !media.type().equals("application/problem+json"))
+                .filter(media -> media.schema().resolved().isPresent());
+    }
+
+    private static Optional<Node> response(Operation operation) {
+        var responses = operation.node().at("responses");
+        return RESPONSES.stream().map(responses::at).filter(Node::exists).findFirst();
+    }
+}

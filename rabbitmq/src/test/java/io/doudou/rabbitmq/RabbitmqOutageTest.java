@@ -1,0 +1,233 @@
+package io.doudou.rabbitmq;
+
+import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.receivedSet;
+import static io.doudou.testkit.WorkerStatuses.isFailing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.broker.Broker;
+import io.doudou.broker.Message;
+import io.doudou.broker.Terms;
+import io.doudou.fault.ServiceException;
+import io.doudou.fault.Unknown;
+import io.doudou.fault.Unreachable;
+import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
+import io.doudou.transport.Conversation;
+import io.doudou.transport.Transport;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Delivery while the server is down, and after it has lost a queue. */
+@Timeout(180)
+class RabbitmqOutageTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final RabbitmqServer SERVER = RabbitmqServer.dedicated();
+
+    private final RabbitmqServer server = SERVER;
+    private final Settings settings = server.settings();
+
+    /**
+     * After {@code kill -9}, RabbitMQ 3.10 itself sometimes leaves a quorum queue that is a few
+     * seconds old without a leader. The queue {@code archive} has no member until the server is
+     * back.
+     */
+    @Test
+    void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
+        var stored = ConcurrentHashMap.<String>newKeySet();
+        var some = new CountDownLatch(200);
+        var shouldStop = new AtomicBoolean();
+        try (var broker = broker();
+                var publisher = broker()) {
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", Terms.alone());
+            broker.subscribe("orders", _ -> {}, Terms.queue("archive")).close();
+            server.saveQueues();
+            var publishing =
+                    Thread.ofVirtual().start(() -> publish(publisher, stored, some, shouldStop));
+            some.await();
+            server.kill();
+            eventually(() -> isFailing(broker.workers()));
+            // A subscription made during the outage starts when the server is back.
+            var late = receivedSet(broker, "orders", Terms.alone());
+            server.begin();
+            var before = stored.size();
+            eventually(() -> stored.size() > before + 100 && !late.isEmpty());
+            shouldStop.set(true);
+            publishing.join();
+            eventually(() -> shared.containsAll(stored) && alone.containsAll(stored));
+            var kept = receivedSet(broker, "orders", Terms.queue("archive"));
+            eventually(() -> kept.containsAll(stored));
+            assertThat(broker.workers()).allMatch(each -> each.restarts() == 0);
+            eventually(() -> !isFailing(broker.workers()));
+        }
+    }
+
+    @Test
+    void callsGoOnAndStreamsEndWhenTheServerIsKilledAndComesBack() throws Exception {
+        try (var transport = transport();
+                var caller = transport();
+                var echo = transport.listen("", new Echo())) {
+            var stream = caller.open(echo.address(), Message.of(""), TIMEOUT);
+            stream.send(Message.of("1"));
+            assertThat(Objects.requireNonNull(stream.receive()).text()).isEqualTo("1");
+            server.kill();
+            assertThatThrownBy(stream::receive).isInstanceOf(Unknown.class);
+            stream.close();
+            assertThatThrownBy(() -> caller.call(echo.address(), Message.of("2"), TIMEOUT))
+                    .isInstanceOf(ServiceException.class)
+                    .hasMessageContaining("RabbitMQ");
+            server.begin();
+            eventually(() -> isCallable(caller, echo.address()));
+            var early = new FutureTask<>(() -> caller.call("late", Message.of("4"), TIMEOUT));
+            Thread.ofVirtual().start(early);
+            try (var _ = transport.listen("late", new Echo())) {
+                assertThat(early.get().text()).isEqualTo("4");
+            }
+        }
+    }
+
+    /** Sends everything back. */
+    private static final class Echo implements Transport.Answerer {
+
+        @Override
+        public Message answer(Message request) {
+            return request;
+        }
+
+        @Override
+        public void converse(Message opening, Conversation caller) {
+            for (var next = caller.receive(); next != null; next = caller.receive()) {
+                caller.send(next);
+            }
+        }
+    }
+
+    private static boolean isCallable(Transport caller, String address) {
+        try {
+            return caller.call(address, Message.of("3"), TIMEOUT).text().equals("3");
+        } catch (Unreachable notYet) {
+            return false;
+        }
+    }
+
+    private Transport transport() {
+        return new RabbitmqTransport(settings, Ticker.system(), new Random());
+    }
+
+    /** Publishes each message until the broker has stored it. */
+    private static void publish(
+            Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean shouldStop) {
+        for (int i = 0; !shouldStop.get(); ) {
+            try {
+                broker.publish("orders", Message.of("" + i));
+                stored.add("" + i++);
+                some.countDown();
+            } catch (ServiceException unreachable) {
+                assertThat(unreachable.getMessage()).contains("orders", "RabbitMQ");
+            }
+        }
+    }
+
+    @Test
+    void aSubscriptionWhoseQueueWasDeletedGetsAnotherOne() throws Exception {
+        try (var broker = broker();
+                var other = server.connect()) {
+            var got = receivedSet(broker, "orders", Terms.queue("billing"));
+            broker.publish("orders", Message.of("before"));
+            eventually(() -> got.contains("before"));
+            var queue = settings.get(RabbitmqOptions.EXCHANGE) + ":orders:billing";
+            other.createChannel().queueDelete(queue);
+            eventually(
+                    () -> {
+                        broker.publish("orders", Message.of("after"));
+                        return got.contains("after");
+                    });
+        }
+    }
+
+    @Test
+    void noMessageIsLostAfterTheServerHasLostEverything() throws Exception {
+        noneIsLostAfter(
+                () -> {
+                    server.killAndWipe();
+                    server.begin();
+                });
+    }
+
+    @Test
+    void noMessageIsLostAfterTheExchangeWasDeleted() throws Exception {
+        try (var operator = server.connect()) {
+            var exchange = settings.get(RabbitmqOptions.EXCHANGE);
+            noneIsLostAfter(() -> operator.createChannel().exchangeDelete(exchange));
+        }
+    }
+
+    /** Publishers and subscribers are processes of their own, of which any may be back first. */
+    private void noneIsLostAfter(Disaster disaster) throws Exception {
+        var stored = ConcurrentHashMap.<String>newKeySet();
+        var shouldStop = new AtomicBoolean();
+        try (var broker = broker();
+                var other = broker();
+                var publisher = broker()) {
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(other, "orders", Terms.alone());
+            publisher.publish("orders", Message.of("before"));
+            eventually(() -> shared.contains("before") && alone.contains("before"));
+            disaster.happen();
+            var publishing =
+                    Thread.ofVirtual()
+                            .start(
+                                    () ->
+                                            publish(
+                                                    publisher,
+                                                    stored,
+                                                    new CountDownLatch(0),
+                                                    shouldStop));
+            eventually(() -> stored.size() > 100);
+            shouldStop.set(true);
+            publishing.join();
+            eventually(() -> shared.containsAll(stored) && alone.containsAll(stored));
+        }
+    }
+
+    /** A failure of the server. */
+    private interface Disaster {
+        void happen() throws Exception;
+    }
+
+    @Test
+    void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
+        var clerk =
+                settings.with(RabbitmqOptions.USER, "clerk")
+                        .with(RabbitmqOptions.PASSWORD, "right");
+        try (var broker = new RabbitmqBroker(clerk, Ticker.system(), new Random());
+                var publisher = broker()) {
+            var got = receivedSet(broker, "orders", Terms.alone());
+            server.control("change_password", "clerk", "another");
+            server.control("close_all_connections", "--vhost", "/", "the password was changed");
+            eventually(() -> broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD"));
+            publisher.publish("orders", Message.of("meanwhile"));
+            server.control("change_password", "clerk", "right");
+            eventually(() -> got.contains("meanwhile"));
+        }
+    }
+
+    private Broker broker() {
+        return new RabbitmqBroker(settings, Ticker.system(), new Random());
+    }
+}

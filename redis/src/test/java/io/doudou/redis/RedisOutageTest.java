@@ -1,0 +1,229 @@
+package io.doudou.redis;
+
+import static io.doudou.testkit.Eventually.despiteOutages;
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.fault.Unreachable;
+import io.doudou.option.Settings;
+import io.doudou.plugin.PluginOptions;
+import io.doudou.redis.option.RedisOptions;
+import io.doudou.redis.wire.Command;
+import io.doudou.redis.wire.Connection;
+import io.doudou.redis.wire.Reply;
+import io.doudou.registry.Node;
+import io.doudou.registry.Registry;
+import io.doudou.registry.Service;
+import io.doudou.testkit.RequiredTool;
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** Tests the registry across server outages, data loss and expiring leases. */
+@Timeout(60)
+class RedisOutageTest {
+
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @ParameterizedTest
+    @EnumSource
+    void aServerThatComesBackEmptyKnowsAllNodesWithinFiveSeconds(RedisOptions.ListMode mode)
+            throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            var settings = server.settings().with(RedisOptions.LIST, mode);
+            try (var here = registry(settings, 1);
+                    var there = registry(settings, 2)) {
+                here.register(service("users", "a"));
+                there.register(service("users", "b"));
+                eventually(RECOVERY_MAX, () -> ids(here).size() == 2);
+                server.kill();
+                assertThat(ids(here)).as("what was known is still answered").hasSize(2);
+                server.restart();
+                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 2);
+            }
+        }
+    }
+
+    @Test
+    void nodesAreKeptForAGracePeriodAfterTheServerLostItsData() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS);
+                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
+            here.register(service("users", "a"));
+            server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
+            eventually(RECOVERY_MAX, () -> ids(here).size() == 2);
+            server.kill();
+            eventually(RECOVERY_MAX, () -> failed(here) > 0);
+            server.restart();
+            eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+            assertThat(ids(here)).as("at once").hasSize(2);
+            eventually(RECOVERY_MAX.multipliedBy(2), () -> ids(here).equals(List.of("a")));
+        }
+    }
+
+    @Test
+    void aNodeThatRegistersWhileTheServerIsDownIsThereWithinFiveSecondsOfItsReturn()
+            throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            server.kill();
+            try (var here = registry(server.settings(), 1)) {
+                here.register(service("users", "a"));
+                assertThat(here.watch("users").next().orElseThrow()).isNotEmpty();
+                server.restart();
+                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+                eventually(RECOVERY_MAX, despiteOutages(() -> ids(here).size() == 1));
+            }
+        }
+    }
+
+    @Test
+    void pausesGrowWhileTheServerIsDown() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            server.kill();
+            try (var here = registry(server.settings(), 1)) {
+                var began = Ticker.system().nanos();
+                here.register(service("users", "a"));
+                var before = attempts(here);
+                eventually(RECOVERY_MAX, () -> attempts(here) - before >= 4);
+                // The pauses are 0.1, 0.2 and 0.4 seconds, less a fifth.
+                assertThat(Ticker.system().nanos() - began)
+                        .isGreaterThan(Duration.ofMillis(500).toNanos());
+            }
+        }
+    }
+
+    @Test
+    void aServerThatIsBusyIsWaitedForAndNotTakenForOneThatRefuses() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS, "--lua-time-limit", "10");
+                var script = server.client().open();
+                var rescue = server.client().open()) {
+            script.send(List.of(Command.of("EVAL", "while true do end", "0")));
+            eventually(RECOVERY_MAX, () -> isBusy(rescue));
+            try (var here = opened(server.settings())) {
+                here.register(service("users", "a"));
+                rescue.execute(List.of(Command.of("SCRIPT", "KILL")));
+                eventually(RECOVERY_MAX, () -> !isBusy(rescue));
+                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+            }
+        }
+    }
+
+    private static boolean isBusy(Connection connection) throws IOException {
+        var reply = connection.execute(List.of(Command.of("PING"))).getFirst();
+        return reply instanceof Reply.Failure(var text) && text.startsWith("BUSY ");
+    }
+
+    /** As an application does when it starts. */
+    private static Registry opened(Settings settings) {
+        return new RedisRegistryPlugin().open(settings);
+    }
+
+    @Test
+    void aLookUpBeforeTheFirstResponseFailsWithTheReason() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS)) {
+            server.kill();
+            try (var here = registry(server.settings(), 1)) {
+                assertThatThrownBy(() -> here.lookup("users"))
+                        .isInstanceOf(Unreachable.class)
+                        .hasMessageContaining("127.0.0.1:" + server.port())
+                        .hasMessageContaining("GDD_REDIS_ADDRESS");
+            }
+        }
+    }
+
+    @Test
+    void anEmptyListIsNoFailure() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS);
+                var here = registry(server.settings(), 1)) {
+            try (var there = registry(server.settings(), 2)) {
+                there.register(service("users", "a"));
+                eventually(RECOVERY_MAX, () -> ids(here).size() == 1);
+            }
+            eventually(RECOVERY_MAX, () -> ids(here).isEmpty());
+        }
+    }
+
+    @Test
+    void aCrashedNodeIsGoneAfterItsLeaseWhereOnlyKeysExpire() throws Exception {
+        aCrashedNodeIsGoneAfterItsLease(RedisServer.REDIS);
+    }
+
+    @Test
+    void aCrashedNodeIsGoneAfterItsLeaseWhereFieldsExpire() throws Exception {
+        aCrashedNodeIsGoneAfterItsLease(RedisServer.VALKEY);
+    }
+
+    /** The crash is simulated by an entry in the registry's format that is never renewed. */
+    private static void aCrashedNodeIsGoneAfterItsLease(RequiredTool tool) throws Exception {
+        try (var server = RedisServer.start(tool)) {
+            var settings =
+                    server.settings()
+                            .with(PluginOptions.REGISTER_TTL, Duration.ofSeconds(1))
+                            .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(300));
+            server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
+            // Repeated if the short lease ends before the entries are counted.
+            eventually(
+                    () -> {
+                        CrashedNode.leave(settings, "users-20160315122936.5", "http://127.0.0.1:1");
+                        return server.execute("HLEN", "gosd").number() == 2;
+                    });
+            try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
+                eventually(RECOVERY_MAX, () -> ids(here).equals(List.of("users-20160315122936.6")));
+                // HGETALL, as in gosd: HLEN still counts fields that have just expired.
+                assertThat(server.execute("HGETALL", "gosd").list()).hasSize(2);
+            }
+        }
+    }
+
+    @Test
+    void anEntryThatAnotherProgramDeletesIsWrittenAgain() throws Exception {
+        try (var server = RedisServer.start(RedisServer.REDIS);
+                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
+            here.register(service("users", "a"));
+            server.execute("DEL", "gosd");
+            eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+        }
+    }
+
+    static Registry registry(Settings settings, int seed) {
+        return new RedisRegistry(settings, Ticker.system(), new SplittableRandom(seed));
+    }
+
+    static Service service(String name, String id) {
+        return Service.of(name, List.of(new Node(id, "http://127.0.0.1:6060/" + id, Map.of())));
+    }
+
+    private static double attempts(Registry registry) {
+        return figure(registry, "doudou_redis_reads_total");
+    }
+
+    private static double failed(Registry registry) {
+        return figure(registry, "doudou_redis_reads_failed_total");
+    }
+
+    private static double figure(Registry registry, String name) {
+        return registry.roster().figures().stream()
+                .filter(figure -> figure.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    static List<String> ids(Registry registry) {
+        return registry.lookup("users").stream()
+                .flatMap(service -> service.nodes().stream())
+                .map(Node::id)
+                .toList();
+    }
+}
