@@ -89,6 +89,7 @@ class OneFileTest {
         private final List<String> commands = new ArrayList<>();
 
         FailingMaven() {
+            // Fails the test if a real program would be started.
             super(_ -> fail("only Maven is asked"));
         }
 
@@ -181,6 +182,7 @@ class OneFileTest {
         assertThatThrownBy(() -> JavaFile.read(folder)).hasMessageContaining("doudou svc run -w");
     }
 
+    /** A single file is converted to a Maven project, here for Doudou version "1". */
     @Test
     void aProjectIsMadeOfIt() throws IOException {
         var text =

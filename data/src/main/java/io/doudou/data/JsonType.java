@@ -44,9 +44,9 @@ final class JsonType<T> extends ColumnType<T> {
     }
 
     /**
-     * Constraints are for requests, and a stored value may break them: a {@code @Future} date
-     * passes. Such a document is read as a response is, without constraints. That would silently
-     * drop an unknown enum constant, which therefore remains an error.
+     * A stored value may violate the constraints of requests: a {@code @Future} date may now be in
+     * the past. So an invalid document is read again with {@code readAnswer}, which ignores
+     * constraints. An unknown enum constant still throws, because that read would drop it.
      */
     private T read(byte[] json) throws SQLException {
         var problems = new Problems();

@@ -189,7 +189,7 @@ public final class Cluster implements AutoCloseable {
         act(driver::leave);
         if (others) {
             await(driver.leaveSpread(), config.leaveTimeout());
-            await(new CompletableFuture<>(), LINGER);
+            await(new CompletableFuture<>(), LINGER); // Never completes, so this is a sleep.
         }
     }
 
@@ -217,7 +217,10 @@ public final class Cluster implements AutoCloseable {
         end();
     }
 
-    /** Stops the event loop between two rounds; an interrupt could stop it in the middle of one. */
+    /**
+     * Lets the event loop close its own worker, so that it finishes its current iteration. Closing
+     * the worker from another thread interrupts it, and is only the fallback.
+     */
     private void end() {
         try {
             loop.execute(worker::close);
@@ -245,7 +248,7 @@ public final class Cluster implements AutoCloseable {
         return call(() -> query.apply(driver.membership()));
     }
 
-    /** Runs a task on the event loop, and waits for it. */
+    /** Runs a task on the event loop, and waits for it; the three methods above are shorthands. */
     private <T> T call(Callable<T> task) {
         if (worker.isCurrent()) {
             throw new IllegalStateException(

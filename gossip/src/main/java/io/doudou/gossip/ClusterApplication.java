@@ -15,15 +15,16 @@ public interface ClusterApplication {
     default void received(Bytes payload) {}
 
     /**
-     * Returns the state to send in a push/pull exchange.
+     * Returns the state to send in a push/pull exchange, in which two members swap their full
+     * state.
      *
-     * @param joins whether it is the exchange of a joining member
+     * @param joins whether one of the two, this member or the other, is joining
      */
     default Bytes localState(boolean joins) {
         return Bytes.NIL;
     }
 
-    /** Receives the state of the other member's application; never empty. */
+    /** Receives the other member's {@link #localState}, to merge into this one's; never empty. */
     default void merged(Bytes state, boolean joins) {}
 
     /** Reports the round-trip time of a direct probe; not called for {@link Cluster#ping}. */

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Nodes advertise an address that others can reach, whatever networks their machine has. */
+/**
+ * Nodes advertise an address that others can reach, whatever networks their machine has. {@code
+ * serve} starts a server, and {@code call} a client; {@code GDD_MEM_*} sets up gossip membership.
+ */
 class OwnAddressTest {
 
     private static final String PORT = "GDD_MEM_PORT=7946";
 
     @AutoClose private final Site site = new Site();
 
+    /** Both have Docker's bridge; only the first has a container on it. */
     @Test
     void machinesWithDockerCallEachOtherAndNotThemselves() {
         var one =
@@ -58,6 +62,7 @@ class OwnAddressTest {
         assertThat(second.matchingLines(".*two nodes are named.*")).isEmpty();
     }
 
+    /** Multicast DNS has no server, and reports the address of its configured interface. */
     @Test
     void everyRegistryReportsTheLocalAddressThatReachesItsServer() {
         var one = site.host().attach("lan", "10.9.0.1/24").defaultRoute("lan", "10.9.0.254");

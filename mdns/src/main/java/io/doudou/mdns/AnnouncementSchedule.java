@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The schedule for announcing a new node: three probes with up to a quarter of a second between
- * them, then three announcements, a second and two seconds apart (RFC 6762, 8.1 and 8.3, as
- * go-micro does it), and then one at long intervals. Guarded by its owner.
+ * them, then three announcements with gaps of 1 s and 2 s (RFC 6762, 8.1 and 8.3, as go-micro does
+ * it), and then one at long intervals. Not thread-safe: the registry's lock guards it.
  */
 final class AnnouncementSchedule {
 

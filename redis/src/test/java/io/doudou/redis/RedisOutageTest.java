@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Tests the registry across server outages, data loss and expiring leases. */
+/**
+ * Tests the registry across server outages, data loss and expiring leases. Nodes are fields of the
+ * hash "gosd", named after the Go library whose format the registry uses.
+ */
 @Timeout(60)
 class RedisOutageTest {
 
@@ -103,6 +106,7 @@ class RedisOutageTest {
         }
     }
 
+    /** Unlike a refused login, a BUSY reply does not fail the start. */
     @Test
     void aServerThatIsBusyIsWaitedForAndNotTakenForOneThatRefuses() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS, "--lua-time-limit", "10");
@@ -164,7 +168,10 @@ class RedisOutageTest {
         aCrashedNodeIsGoneAfterItsLease(RedisServer.VALKEY);
     }
 
-    /** The crash is simulated by an entry in the registry's format that is never renewed. */
+    /**
+     * The crashed node leaves behind the entry ending in ".5", whose lease is never renewed. The
+     * entry ending in ".6" has no lease, and stays.
+     */
     private static void aCrashedNodeIsGoneAfterItsLease(RequiredTool tool) throws Exception {
         try (var server = RedisServer.start(tool)) {
             var settings =
@@ -180,7 +187,7 @@ class RedisOutageTest {
                     });
             try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
                 eventually(RECOVERY_MAX, () -> ids(here).equals(List.of("users-20160315122936.6")));
-                // HGETALL, as in gosd: HLEN still counts fields that have just expired.
+                // One field and its value. HLEN would still count fields that have just expired.
                 assertThat(server.execute("HGETALL", "gosd").list()).hasSize(2);
             }
         }

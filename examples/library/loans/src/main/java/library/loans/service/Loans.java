@@ -16,12 +16,13 @@ import library.members.CardLogin;
 
 import java.time.Duration;
 
-/** The program that serves loans, and calls other processes for books and members. */
+/** The program that serves loans. It calls the catalog, and its login calls the member service. */
 public final class Loans {
 
     private Loans() {}
 
     public static void main(String[] args) {
+        // CardLogin.KEY declares the option LIBRARY_KEY, in addition to the built-in ones.
         var app = CardLogin.add(Application.from(args, CardLogin.KEY));
         open(app, app.use(Database.of(app.settings())), Ticker.system()).run();
     }
