@@ -134,7 +134,7 @@ class NatsRegistryServerTest {
     private static boolean isHandlingMessage() {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Arrays::stream)
-                .anyMatch(frame -> frame.toString().contains("NatsRegistry.heard("));
+                .anyMatch(frame -> frame.toString().contains("NatsRegistry.onMessage("));
     }
 
     @Test
