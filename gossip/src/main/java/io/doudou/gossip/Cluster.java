@@ -248,7 +248,7 @@ public final class Cluster implements AutoCloseable {
         return call(() -> query.apply(driver.membership()));
     }
 
-    /** Runs a task on the event loop, and waits for it; the three methods above are shorthands. */
+    /** Runs a task on the event loop, and waits for it. */
     private <T> T call(Callable<T> task) {
         if (worker.isCurrent()) {
             throw new IllegalStateException(

@@ -26,7 +26,7 @@ class PluginListTest {
                             .filter(name -> !search.contains('"' + name + '"'))
                             .toList();
 
-            assertThat(missing).as("plugins that PluginSearch.OWN lacks").isEmpty();
+            assertThat(missing).as("plugins that PluginSearch.BUILT_IN lacks").isEmpty();
         }
     }
 }
