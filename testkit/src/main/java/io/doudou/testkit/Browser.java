@@ -23,8 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /**
  * One page of a real browser, headless Chromium, driven over the DevTools protocol. Not
@@ -45,6 +47,10 @@ public final class Browser implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** The errors with which the browser ends a script when it replaces the page. */
+    private static final Pattern NAVIGATED =
+            Pattern.compile("target navigated|context was destroyed|Cannot find .*context");
 
     private final Ticker time = Ticker.system();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -125,13 +131,25 @@ public final class Browser implements AutoCloseable {
 
     /** Blocks until a script evaluates to true; fails after a minute. */
     public void await(String script) throws Exception {
-        await(() -> eval(script).equals("true"), script);
+        await(() -> evalUnlessLeaving(script).equals("true"), script);
+    }
+
+    /** Like {@link #eval}, but empty when the browser goes on to another page meanwhile. */
+    private String evalUnlessLeaving(String script) throws Exception {
+        try {
+            return eval(script);
+        } catch (ExecutionException refused) {
+            if (NAVIGATED.matcher(refused.toString()).find()) {
+                return "";
+            }
+            throw refused;
+        }
     }
 
     /** Clicks the first element that matches. */
     public void click(String selector) throws Exception {
         await("!!document.querySelector(" + quoted(selector) + ")");
-        eval("document.querySelector(" + quoted(selector) + ").click()");
+        evalUnlessLeaving("document.querySelector(" + quoted(selector) + ").click()");
     }
 
     /** Sets whether the browser prefers a dark color scheme. */
