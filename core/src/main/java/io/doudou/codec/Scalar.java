@@ -26,44 +26,40 @@ import java.util.stream.Collectors;
  */
 public final class Scalar<T> {
 
-    public static final Scalar<String> STRING = of("a text", BuiltInScalar.STRING);
-    public static final Scalar<Boolean> BOOLEAN = of("true or false", BuiltInScalar.BOOLEAN);
-    public static final Scalar<Byte> BYTE =
-            of("a whole number from -128 to 127", BuiltInScalar.BYTE);
+    public static final Scalar<String> STRING = of("a text", Plain.STRING);
+    public static final Scalar<Boolean> BOOLEAN = of("true or false", Plain.BOOLEAN);
+    public static final Scalar<Byte> BYTE = of("a whole number from -128 to 127", Plain.BYTE);
     public static final Scalar<Short> SHORT =
-            of("a whole number from -32768 to 32767", BuiltInScalar.SHORT);
-    public static final Scalar<Integer> INT = of("a whole number of 32 bits", BuiltInScalar.INT);
-    public static final Scalar<Long> LONG = of("a whole number of 64 bits", BuiltInScalar.LONG);
+            of("a whole number from -32768 to 32767", Plain.SHORT);
+    public static final Scalar<Integer> INT = of("a whole number of 32 bits", Plain.INT);
+    public static final Scalar<Long> LONG = of("a whole number of 64 bits", Plain.LONG);
 
     /** An integer of any size, clamped to the range of a {@code long}. */
-    public static final Scalar<Long> CLAMPED_LONG =
-            of("a whole number", BuiltInScalar.CLAMPED_LONG);
+    public static final Scalar<Long> CLAMPED_LONG = of("a whole number", Plain.CLAMPED_LONG);
 
-    public static final Scalar<Float> FLOAT = of("a finite number", BuiltInScalar.FLOAT);
-    public static final Scalar<Double> DOUBLE = of("a finite number", BuiltInScalar.DOUBLE);
-    public static final Scalar<Character> CHAR = of("one character", BuiltInScalar.CHAR);
+    public static final Scalar<Float> FLOAT = of("a finite number", Plain.FLOAT);
+    public static final Scalar<Double> DOUBLE = of("a finite number", Plain.DOUBLE);
+    public static final Scalar<Character> CHAR = of("one character", Plain.CHAR);
     public static final Scalar<BigDecimal> DECIMAL =
-            of("a decimal number of at most 1000 digits", BuiltInScalar.DECIMAL);
+            of("a decimal number of at most 1000 digits", Plain.DECIMAL);
     public static final Scalar<BigInteger> BIG_INTEGER =
-            of("a whole number of at most 1000 digits", BuiltInScalar.BIG_INTEGER);
-    public static final Scalar<UUID> UUID = of("a UUID", BuiltInScalar.UUID);
+            of("a whole number of at most 1000 digits", Plain.BIG_INTEGER);
+    public static final Scalar<UUID> UUID = of("a UUID", Plain.UUID);
     public static final Scalar<Instant> INSTANT =
-            of("a time such as 2026-11-22T09:30:00Z", BuiltInScalar.INSTANT);
+            of("a time such as 2026-11-22T09:30:00Z", Plain.INSTANT);
     public static final Scalar<LocalDate> LOCAL_DATE =
-            of("a date such as 2026-11-22", BuiltInScalar.LOCAL_DATE);
+            of("a date such as 2026-11-22", Plain.LOCAL_DATE);
     public static final Scalar<LocalTime> LOCAL_TIME =
-            of("a time of day such as 09:30:00", BuiltInScalar.LOCAL_TIME);
+            of("a time of day such as 09:30:00", Plain.LOCAL_TIME);
     public static final Scalar<LocalDateTime> LOCAL_DATE_TIME =
-            of("a date and time such as 2026-11-22T09:30:00", BuiltInScalar.LOCAL_DATE_TIME);
+            of("a date and time such as 2026-11-22T09:30:00", Plain.LOCAL_DATE_TIME);
     public static final Scalar<OffsetDateTime> OFFSET_DATE_TIME =
-            of("a time such as 2026-11-22T09:30:00+01:00", BuiltInScalar.OFFSET_DATE_TIME);
+            of("a time such as 2026-11-22T09:30:00+01:00", Plain.OFFSET_DATE_TIME);
     public static final Scalar<ZonedDateTime> ZONED_DATE_TIME =
-            of(
-                    "a time such as 2026-11-22T09:30:00+01:00[Europe/Vienna]",
-                    BuiltInScalar.ZONED_DATE_TIME);
+            of("a time such as 2026-11-22T09:30:00+01:00[Europe/Vienna]", Plain.ZONED_DATE_TIME);
     public static final Scalar<Duration> DURATION =
-            of("a duration such as PT1M30S", BuiltInScalar.DURATION);
-    public static final Scalar<byte[]> BYTES = of("base64", BuiltInScalar.BYTES);
+            of("a duration such as PT1M30S", Plain.DURATION);
+    public static final Scalar<byte[]> BYTES = of("base64", Plain.BYTES);
 
     private final String rule;
     private final Text<T> text;
@@ -74,7 +70,7 @@ public final class Scalar<T> {
     }
 
     @SuppressWarnings("unchecked") // Each constant above names the type that its text stands for.
-    private static <T> Scalar<T> of(String rule, BuiltInScalar type) {
+    private static <T> Scalar<T> of(String rule, Plain type) {
         return new Scalar<>(rule, (Text<T>) new Text.OfPlain(type));
     }
 
@@ -148,8 +144,7 @@ public final class Scalar<T> {
      */
     public boolean takesEmptyText() {
         return switch (text) {
-            case Text.OfPlain plain ->
-                    plain.type() == BuiltInScalar.STRING || plain.type() == BuiltInScalar.BYTES;
+            case Text.OfPlain plain -> plain.type() == Plain.STRING || plain.type() == Plain.BYTES;
             case Text.OfEnum<?> _, Text.OfNamedEnum<?> _ -> false;
             case Text.OfFunctions<T> _ -> true;
         };

@@ -23,7 +23,7 @@ sealed interface Text<T> {
     String format(T value);
 
     /** For a built-in type. */
-    record OfPlain(BuiltInScalar type) implements Text<Object> {
+    record OfPlain(Plain type) implements Text<Object> {
         @Override
         public Object parse(String text) {
             return type.parse(text);

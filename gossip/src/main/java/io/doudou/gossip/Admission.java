@@ -17,7 +17,7 @@ interface Admission {
     Optional<String> refusal(Alive alive);
 
     /** Whether members of these versions can communicate. */
-    boolean isCompatible(Versions theirs, Versions ours);
+    boolean understands(Versions theirs, Versions ours);
 
     /** The default rules. */
     static Admission strict(Setup setup) {
@@ -55,7 +55,7 @@ interface Admission {
         }
 
         @Override
-        public boolean isCompatible(Versions theirs, Versions ours) {
+        public boolean understands(Versions theirs, Versions ours) {
             return within(theirs.protocol(), ours.protocolMin(), ours.protocolMax())
                     && within(ours.protocol(), theirs.protocolMin(), theirs.protocolMax())
                     && within(theirs.delegate(), ours.delegateMin(), ours.delegateMax())

@@ -304,7 +304,7 @@ final class StateRules {
             return true;
         }
         var ours = setup.self().versions();
-        if (!admission.isCompatible(alive.versions(), ours)) {
+        if (!admission.understands(alive.versions(), ours)) {
             incompatible++;
             parts.changes.noticed(new VersionsDiffer(alive.node(), alive.versions(), ours));
             return true;

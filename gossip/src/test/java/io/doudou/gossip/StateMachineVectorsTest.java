@@ -280,7 +280,7 @@ class StateMachineVectorsTest {
         }
 
         @Override
-        public boolean isCompatible(Versions theirs, Versions ours) {
+        public boolean understands(Versions theirs, Versions ours) {
             return true;
         }
     }

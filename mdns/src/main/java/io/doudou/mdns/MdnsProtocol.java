@@ -64,7 +64,7 @@ final class MdnsProtocol {
             if (localNodes.has(service.name(), node.id())) {
                 view.deregister(service.withNodes(List.of(node)));
                 localNodes.remove(service.name(), node.id()).stream()
-                        .map(Outgoing.UnsolicitedMulticast::new)
+                        .map(Outgoing.Tell::new)
                         .forEach(goodbyes::add);
             }
         }
@@ -73,9 +73,7 @@ final class MdnsProtocol {
 
     /** Withdraws all nodes. */
     List<Outgoing> removeAll() {
-        return localNodes.removeAll().stream()
-                .<Outgoing>map(Outgoing.UnsolicitedMulticast::new)
-                .toList();
+        return localNodes.removeAll().stream().<Outgoing>map(Outgoing.Tell::new).toList();
     }
 
     /** The names of the services that are announced here. */
@@ -156,7 +154,7 @@ final class MdnsProtocol {
     /** The messages that are due now. */
     List<Outgoing> due(long now) {
         var all = new ArrayList<Outgoing>();
-        localNodes.due(now).forEach(message -> all.add(new Outgoing.UnsolicitedMulticast(message)));
+        localNodes.due(now).forEach(message -> all.add(new Outgoing.Tell(message)));
         all.addAll(toQueries(remoteNodes.due(now)));
         return all;
     }
@@ -183,6 +181,6 @@ final class MdnsProtocol {
     }
 
     private static List<Outgoing> toQueries(List<DnsMessage> questions) {
-        return questions.stream().<Outgoing>map(Outgoing.MulticastQuery::new).toList();
+        return questions.stream().<Outgoing>map(Outgoing.Ask::new).toList();
     }
 }

@@ -10,10 +10,10 @@ sealed interface Outgoing {
     DnsMessage message();
 
     /** A multicast query; responses come to the private port. */
-    record MulticastQuery(DnsMessage message) implements Outgoing {}
+    record Ask(DnsMessage message) implements Outgoing {}
 
     /** A multicast from port 5353. */
-    record UnsolicitedMulticast(DnsMessage message) implements Outgoing {}
+    record Tell(DnsMessage message) implements Outgoing {}
 
     /** A unicast response to the sender of a question. */
     record Reply(DnsMessage message, InetSocketAddress to) implements Outgoing {}

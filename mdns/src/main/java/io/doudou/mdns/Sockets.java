@@ -86,9 +86,8 @@ final class Sockets implements AutoCloseable {
 
     void send(Outgoing outgoing) {
         switch (outgoing) {
-            case Outgoing.MulticastQuery query -> multicast(query.message(), true);
-            case Outgoing.UnsolicitedMulticast unsolicited ->
-                    multicast(unsolicited.message(), false);
+            case Outgoing.Ask query -> multicast(query.message(), true);
+            case Outgoing.Tell unsolicited -> multicast(unsolicited.message(), false);
             case Outgoing.Reply reply -> reply(DnsWriter.write(reply.message()), reply.to());
         }
     }

@@ -19,7 +19,7 @@ import java.util.Base64;
  * because all are loaded with the first request, and forty lambdas take the JVM twenty times as
  * long.
  */
-enum BuiltInScalar {
+enum Plain {
     STRING,
     BOOLEAN,
     BYTE,
