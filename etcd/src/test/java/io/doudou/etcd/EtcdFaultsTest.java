@@ -169,8 +169,9 @@ class EtcdFaultsTest {
                 // It ends when it cannot write, and its log says why.
                 eventually(() -> put(small, "fill", "x".repeat(1_000_000), "").isEmpty());
                 registry.register(service("users", "b"));
-                assertThat(lastFailures(registry.workers()))
-                        .contains(small.url(), "a disk is full");
+                // A request that reaches it while it ends is cut off; the next one gets the hint.
+                eventually(() -> lastFailures(registry.workers()).contains("a disk is full"));
+                assertThat(lastFailures(registry.workers())).contains(small.url());
                 disk.resize(4 * DISK_MEGABYTES);
                 small.begin();
                 eventually(() -> count(registry) == 2);

@@ -1,5 +1,6 @@
 package io.doudou.zookeeper;
 
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.WorkerStatuses.lastFailures;
 import static io.doudou.zookeeper.ZooKeeperFaultsTest.count;
@@ -47,7 +48,7 @@ class ZooKeeperOutageTest {
         try (var server = new ZooKeeperHost()) {
             server.begin();
             try (var admin = new Session(login(server, "of the admin"), Duration.ofSeconds(6))) {
-                admin.send(client -> client.create().forPath(Paths.ROOT));
+                eventually(despiteOutages(() -> hasRoot(admin)));
                 server.kill();
                 try (var registry = open(login(server, "secret"))) {
                     registry.register(service("a"));
@@ -61,6 +62,11 @@ class ZooKeeperOutageTest {
                 }
             }
         }
+    }
+
+    /** Repeatable, because the server opens its port some time before it responds. */
+    private static boolean hasRoot(Session admin) {
+        return admin.send(client -> client.create().orSetData().forPath(Paths.ROOT)).isPresent();
     }
 
     /** False until the admin has a new session; the old one expired with the server. */
