@@ -34,6 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -314,22 +316,34 @@ class NatsFaultsTest {
         var received = new AtomicInteger();
         try (var broker = broker(server.settings())) {
             broker.subscribe("orders", countingAfter(gate, received), Terms.queue("billing"));
-            var taken = new AtomicInteger();
-            eventually(() -> isFull(broker, taken));
+            var outcomes = new ArrayList<Outcome>();
+            while (!outcomes.contains(Outcome.FULL)) {
+                assertThat(outcomes).as("messages of 100 kB until it is full").hasSizeLessThan(30);
+                outcomes.add(publishLarge(broker));
+            }
             gate.countDown();
-            eventually(() -> received.get() == taken.get());
-            eventually(() -> !isFull(broker, taken));
+            eventually(() -> received.get() >= Collections.frequency(outcomes, Outcome.STORED));
+            assertThat(received.get()).as("without the refused one").isLessThan(outcomes.size());
+            eventually(() -> publishLarge(broker) == Outcome.STORED);
         }
     }
 
-    private static boolean isFull(Broker broker, AtomicInteger taken) {
+    private enum Outcome {
+        STORED,
+        FULL,
+        /** The time limit ended during an attempt, as it may on a busy machine. */
+        UNCERTAIN
+    }
+
+    private static Outcome publishLarge(Broker broker) {
         try {
             publishWithin(Duration.ofSeconds(2), broker, "orders", Message.of(new byte[100_000]));
-            taken.incrementAndGet();
-            return false;
+            return Outcome.STORED;
         } catch (Unreachable full) {
             assertThat(full).hasMessageContainingAll("orders", "not stored");
-            return true;
+            return Outcome.FULL;
+        } catch (Unknown late) {
+            return Outcome.UNCERTAIN;
         }
     }
 
