@@ -254,7 +254,7 @@ class HttpNodeClientTest extends RawNodeTest {
 
     @Test
     void waitingEndsAtTheCallersDeadline() throws IOException {
-        startNode(connection -> connection.in().readAllBytes());
+        startNodeWithOpenConnection(connection -> connection.in().readAllBytes());
         var deadline = new TimeLimit(shortLimit().endNanos(), true, "the deadline has passed");
         assertThatThrownBy(() -> client.send(GET, deadline, Shape.WHOLE))
                 .isInstanceOf(Cancelled.class);
