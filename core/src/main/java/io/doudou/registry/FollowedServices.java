@@ -148,6 +148,8 @@ public final class FollowedServices implements AutoCloseable {
         private final Set<SnapshotWatch> watches = new HashSet<>();
         private @Nullable List<Service> offered;
         private List<Service> newest = List.of();
+        private final GracePeriod period = new GracePeriod(grace, ticker.nanos());
+        private long outageStartNanos;
         private @Nullable Worker graceTimer;
 
         Followed(String name) {
@@ -187,44 +189,53 @@ public final class FollowedServices implements AutoCloseable {
         }
 
         private synchronized void received(List<Service> services, List<Service> seen) {
-            var isRecovered = failures > 0;
-            if (isRecovered) {
+            if (failures > 0) {
                 LOG.log(Level.INFO, "changes of {0} are followed again in {1}", name, system);
                 failures = 0;
+                offered = offered == null ? seen : offered;
+                startGrace();
             }
             worker.recovered();
             newest = services;
-            if (isRecovered && offered == null) {
-                offered = seen;
-            }
-            if (isRecovered && graceTimer == null) {
-                graceTimer = workers.create(system + "-grace-" + name, this::endGrace);
+            notifyWatches();
+        }
+
+        private void startGrace() {
+            period.start(outageStartNanos, ticker.nanos());
+            if (graceTimer == null) {
+                graceTimer = workers.create(system + "-grace-" + name, this::removeMissing);
                 graceTimer.start();
             }
-            notifyWatches(
-                    graceTimer == null || offered == null
-                            ? services
-                            : withMissing(services, offered));
         }
 
-        private void notifyWatches(List<Service> services) {
-            offered = services;
-            watches.forEach(watch -> watch.offer(services));
+        private void notifyWatches() {
+            var listed = period.listed(newest, offered == null ? newest : offered, ticker.nanos());
+            offered = listed;
+            watches.forEach(watch -> watch.offer(listed));
         }
 
-        private void endGrace() throws InterruptedException {
-            ticker.sleep(grace);
+        private void removeMissing() throws InterruptedException {
+            ticker.sleep(untilNextRemoval());
             synchronized (this) {
-                if (graceTimer != null) {
+                var isOver = failures > 0 || period.isOver(ticker.nanos());
+                if (failures == 0) {
+                    notifyWatches();
+                }
+                if (isOver && graceTimer != null) {
                     graceTimer.close();
                     graceTimer = null;
-                    notifyWatches(newest);
                 }
             }
         }
 
+        private synchronized Duration untilNextRemoval() {
+            return period.untilNextRemoval(ticker.nanos());
+        }
+
         private synchronized void failed(RuntimeException failure) {
-            failures++;
+            if (failures++ == 0) {
+                outageStartNanos = ticker.nanos();
+            }
             worker.hindered(String.valueOf(failure.getMessage()));
             LOG.log(
                     failures == 1 ? Level.WARNING : Level.DEBUG,
