@@ -27,6 +27,10 @@ final class HttpBrokerProcess implements Broker {
     final HttpBroker broker;
 
     HttpBrokerProcess(Registry registry) throws IOException {
+        this(registry, Ticker.system());
+    }
+
+    HttpBrokerProcess(Registry registry, Ticker ticker) throws IOException {
         var random = new Random(5);
         clients =
                 new Clients(
@@ -36,8 +40,8 @@ final class HttpBrokerProcess implements Broker {
                         CallProtocols.PLAIN,
                         Encodings.standard(),
                         random,
-                        Ticker.system());
-        broker = new HttpBroker(registry, clients, this::address, random, Ticker.system());
+                        ticker);
+        broker = new HttpBroker(registry, clients, this::address, random, ticker);
         server =
                 RunningServer.withProtocols(
                         threads ->

@@ -19,7 +19,7 @@ import io.doudou.http.topic.Form;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Tests the specifics of the HTTP broker: its wire formats, and processes that die. */
@@ -278,19 +279,25 @@ class HttpBrokerTest {
 
     @Test
     void aSubscriberThatNeverAcknowledgesBlocksOnlyUntilTheDeadline() throws Exception {
-        try (var node = new RawNode(line -> line.in().readAllBytes())) {
+        var ticker = new ManualTicker();
+        var limit = Duration.ofSeconds(30);
+        var requested = new CountDownLatch(1);
+        try (var node = RawNode.silent(requested);
+                var publisher = new HttpBrokerProcess(registry, ticker)) {
             announce("hanging", "ff.http.broadcast", node.address());
             here.subscribe("orders", received::add, Terms.alone());
-            awaitKnown(here, here);
-            var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-            assertThatThrownBy(() -> scope.call(() -> published()))
-                    .isInstanceOf(ServiceException.class);
+            var scope = CallScope.NONE.within(limit, ticker);
+            var publishing = new FutureTask<>(() -> scope.call(() -> published(publisher)));
+            Thread.ofVirtual().start(publishing);
             assertThat(received.take().message().text()).isEqualTo("7");
+            requested.await();
+            ticker.advance(limit);
+            assertThatThrownBy(publishing::get).hasCauseInstanceOf(ServiceException.class);
         }
     }
 
-    private boolean published() {
-        here.publish("orders", MESSAGE);
+    private static boolean published(HttpBrokerProcess publisher) {
+        publisher.publish("orders", MESSAGE);
         return true;
     }
 
