@@ -39,7 +39,7 @@ class LostNodeTest extends RegisteredNodesTest {
 
     /** A node that receives requests and never responds. */
     private static RawNode stopped(Semaphore requested) throws IOException {
-        return new RawNode(
+        return RawNode.withProbes(
                 connection -> {
                     if (connection.request().requestLine().contains("/user")) {
                         requested.release();
@@ -78,7 +78,7 @@ class LostNodeTest extends RegisteredNodesTest {
         var probed = new CountDownLatch(1);
         join(
                 "slow",
-                new RawNode(
+                RawNode.withProbes(
                         connection -> {
                             if (connection.request().requestLine().startsWith("OPTIONS * ")) {
                                 probed.countDown();
@@ -153,27 +153,25 @@ class LostNodeTest extends RegisteredNodesTest {
     @Test
     void aNodeThatLeavesFinishesItsCalls() throws Exception {
         var requested = new Semaphore(0);
-        var finished = new CountDownLatch(1);
+        var mayFinish = new Semaphore(0);
         var isFirst = new AtomicBoolean(true);
         join(
                 "a",
-                new RawNode(
-                        connection -> {
-                            // On a busy machine the client asks whether the node is still there,
-                            // and calls it again before it knows that the node leaves.
-                            if (connection.request().requestLine().startsWith("POST ")
-                                    && isFirst.getAndSet(false)) {
+                RawNode.responding(
+                        RawNode.ok("a"),
+                        request -> {
+                            // The client may call again before it knows that the node leaves.
+                            if (isFirst.getAndSet(false)) {
                                 requested.release();
-                                finished.await();
+                                mayFinish.acquireUninterruptibly();
                             }
-                            connection.send(RawNode.ok("a"));
                         }));
         var post = threads.submit(() -> call("POST"));
         requested.acquire();
         join("b");
         leave("a");
         eventually(() -> call("POST").equals("b"));
-        finished.countDown();
+        mayFinish.release();
         assertThat(post.get()).isEqualTo("a");
     }
 

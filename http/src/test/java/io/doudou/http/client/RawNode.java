@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,16 +26,25 @@ import javax.net.ssl.SSLServerSocket;
 /**
  * A node that sends exactly the bytes that a test chooses: valid, invalid or incomplete responses,
  * or none. Each connection has a thread of its own.
+ *
+ * <p>On a busy machine any response may take so long that the client probes the node. The node
+ * answers such a probe by itself, and neither runs its script for that connection nor counts it.
  */
 public final class RawNode implements AutoCloseable {
 
+    private static final byte[] PROBE = "OPTIONS *".getBytes(StandardCharsets.US_ASCII);
+
+    /** More than any test opens at once; a connection beyond the backlog waits for a second. */
+    private static final int BACKLOG = 256;
+
     private final ServerSocket server;
     private final NodeScript script;
+    private final boolean answersProbes;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final AtomicInteger connections = new AtomicInteger();
 
     public RawNode(NodeScript script) throws IOException {
-        this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), script);
+        this(listen(), script);
     }
 
     /**
@@ -43,9 +53,23 @@ public final class RawNode implements AutoCloseable {
      * @param server is listening already, and is closed by this node
      */
     public RawNode(ServerSocket server, NodeScript script) {
+        this(server, script, true);
+    }
+
+    private RawNode(ServerSocket server, NodeScript script, boolean answersProbes) {
         this.script = script;
+        this.answersProbes = answersProbes;
         this.server = server;
         Thread.ofVirtual().start(this::accept);
+    }
+
+    /** A node whose script gets probes, too. */
+    static RawNode withProbes(NodeScript script) throws IOException {
+        return new RawNode(listen(), script, false);
+    }
+
+    private static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
     }
 
     /** A node that answers every request with the same bytes. */
@@ -78,7 +102,7 @@ public final class RawNode implements AutoCloseable {
 
     /** Receives requests, reports them, and sends no response. */
     public static RawNode silent(CountDownLatch requested) throws IOException {
-        return new RawNode(
+        return withProbes(
                 connection -> {
                     connection.request();
                     requested.countDown();
@@ -109,7 +133,6 @@ public final class RawNode implements AutoCloseable {
         try {
             while (true) {
                 var socket = server.accept();
-                connections.incrementAndGet();
                 sockets.add(socket);
                 if (server.isClosed()) {
                     // close() may have run before this socket was added.
@@ -124,7 +147,14 @@ public final class RawNode implements AutoCloseable {
 
     private void serve(Socket socket) {
         try (socket) {
-            script.run(new RawConnection(socket));
+            var connection = new RawConnection(socket);
+            if (answersProbes && connection.isProbe()) {
+                connection.request();
+                connection.send(ok(""));
+            } else {
+                connections.incrementAndGet();
+                script.run(connection);
+            }
         } catch (SocketException | EOFException | SSLException clientLeft) {
             // The test checks how the client reacts.
         } catch (Exception failure) {
@@ -159,6 +189,14 @@ public final class RawNode implements AutoCloseable {
             this.socket = socket;
             this.in = new BufferedInputStream(socket.getInputStream());
             this.out = socket.getOutputStream();
+        }
+
+        /** Waits for the first bytes, and leaves them unread. */
+        private boolean isProbe() throws IOException {
+            in.mark(PROBE.length);
+            var first = in.readNBytes(PROBE.length);
+            in.reset();
+            return Arrays.equals(first, PROBE);
         }
 
         /** Reads one request with its body; null when the client has closed. */
