@@ -104,8 +104,9 @@ class FailingNodesTest extends RegisteredNodesTest {
         var calls = new ArrayList<Future<String>>();
         for (int i = 0; i < count; i++) {
             calls.add(threads.submit(() -> call("GET", "/slow")));
+            // One at a time: calls that choose together take turns of the selector from each other.
+            requested.acquire();
         }
-        requested.acquire(count);
         return calls;
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -164,8 +165,12 @@ class HostileNodeTest extends RawNodeTest {
         startNodeWithOpenConnection(
                 connection -> {
                     connection.request();
-                    connection.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
-                    assertThat(connection.in().read()).isEqualTo(-1);
+                    try {
+                        connection.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
+                        assertThat(connection.in().read()).isEqualTo(-1);
+                    } catch (SocketException reset) {
+                        // The client has closed the connection before it read these bytes.
+                    }
                     closed.countDown();
                 });
         assertThatThrownBy(() -> client.send(GET, within(Duration.ofMillis(100)), Shape.WHOLE))

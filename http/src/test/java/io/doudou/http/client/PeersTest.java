@@ -160,10 +160,7 @@ class PeersTest {
 
     @Test
     void theLastNodesStayForAWhileWhenTheRegistryHasLostAll() throws InterruptedException {
-        join("a");
-        peers.current();
-        leave("a");
-        ticker.awaitSleepers(1);
+        loseOnlyNode();
         assertThat(peers.current().nodes())
                 .singleElement()
                 .returns("a", Node::id)
@@ -174,15 +171,21 @@ class PeersTest {
 
     @Test
     void nodesThatTheRegistryHasFoundAgainStay() throws InterruptedException {
-        join("a");
-        peers.current();
-        leave("a");
-        ticker.awaitSleepers(1);
+        loseOnlyNode();
         join("a");
         eventually(() -> peers.current().nodes().getFirst().metadata().isEmpty());
         ticker.advance(Peers.LOST_RETENTION);
         assertThat(peers.current().nodes()).hasSize(1);
         assertThat(connected).containsExactly("a");
+    }
+
+    private void loseOnlyNode() throws InterruptedException {
+        join("a");
+        var before = peers.current().nodes();
+        leave("a");
+        // The retention begins a moment before the change is visible.
+        ticker.awaitSleepers(1);
+        eventually(() -> !peers.current().nodes().equals(before));
     }
 
     @Test
