@@ -139,7 +139,7 @@ final class NodeSocket implements Source<byte[]> {
                         return value(ByteBufUtil.getBytes(text.content()));
                     }
                     case PingWebSocketFrame ping ->
-                            send(new PongWebSocketFrame(ping.content().retain()));
+                            acknowledge(new PongWebSocketFrame(ping.content().retain()));
                     case CloseWebSocketFrame close -> end(close);
                     default -> {}
                 }
@@ -182,13 +182,21 @@ final class NodeSocket implements Source<byte[]> {
         return message;
     }
 
-    private void end(CloseWebSocketFrame close) throws IOException {
+    private void end(CloseWebSocketFrame close) {
         isEnded = true;
         interrupt(heartbeat);
         var code = close.statusCode();
-        send(new CloseWebSocketFrame(Math.max(code, CloseReason.NORMAL.code()), ""));
+        acknowledge(new CloseWebSocketFrame(Math.max(code, CloseReason.NORMAL.code()), ""));
         if (code != CloseReason.NORMAL.code()) {
             throw CloseReason.fault(code, close.reasonText());
+        }
+    }
+
+    private void acknowledge(WebSocketFrame frame) {
+        try {
+            send(frame);
+        } catch (IOException closed) {
+            // The node need not wait for a slow reader; what it sent before it closed is valid.
         }
     }
 
