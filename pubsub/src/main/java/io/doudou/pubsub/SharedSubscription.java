@@ -50,6 +50,9 @@ final class SharedSubscription implements Subscription {
     /** Closing waits for this much silence, because Pub/Sub does not say how much is left. */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(250);
 
+    /** The silence is counted in steps, so that a pause of this process does not use it up. */
+    private static final int QUIET_STEPS = 10;
+
     /** Pub/Sub does not confirm a stream: one counts as accepted when it has lasted so long. */
     private static final Duration ACCEPTED_AFTER = Duration.ofSeconds(2);
 
@@ -87,7 +90,8 @@ final class SharedSubscription implements Subscription {
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile long idleSince;
+    private final AtomicBoolean hasDelivered = new AtomicBoolean();
+    private volatile boolean hasConnected;
     private volatile boolean isSubscribed;
 
     /**
@@ -113,7 +117,6 @@ final class SharedSubscription implements Subscription {
         this.terms = terms;
         this.dispatcher = dispatcher;
         this.owner = owner;
-        this.idleSince = owner.ticker().nanos();
         this.receiving = owner.workers().create("pubsub-" + names.topic(), this::receive);
         this.reception = new Reception(names.topic(), receiving, owner.ticker());
     }
@@ -267,6 +270,9 @@ final class SharedSubscription implements Subscription {
     /** Watches the connection, because the library would reconnect with a growing back-off. */
     private void watch(ManagedChannel channel, StreamFailure streamFailure) {
         var state = channel.getState(false);
+        if (state == ConnectivityState.READY) {
+            hasConnected = true;
+        }
         if (state == ConnectivityState.TRANSIENT_FAILURE) {
             streamFailure.fail(
                     new Unreachable("Pub/Sub at " + owner.connections().address() + " is down"));
@@ -294,7 +300,7 @@ final class SharedSubscription implements Subscription {
                 reply.nack();
             }
         } finally {
-            idleSince = owner.ticker().nanos();
+            hasDelivered.set(true);
             delivering.unlock();
         }
     }
@@ -350,12 +356,11 @@ final class SharedSubscription implements Subscription {
 
     private void awaitQuiet(long end) {
         try {
-            while (end - owner.ticker().nanos() > 0) {
-                var quiet = Duration.ofNanos(owner.ticker().nanos() - idleSince);
-                if (!delivering.isLocked() && quiet.compareTo(QUIET_PERIOD) >= 0) {
-                    return;
-                }
-                owner.ticker().sleep(QUIET_PERIOD.dividedBy(10));
+            for (int quiet = 0; quiet < QUIET_STEPS && end - owner.ticker().nanos() > 0; ) {
+                owner.ticker().sleep(QUIET_PERIOD.dividedBy(QUIET_STEPS));
+                var isConnecting = isSubscribed && !hasConnected;
+                var isActive = delivering.isLocked() || hasDelivered.getAndSet(false);
+                quiet = isConnecting || isActive ? 0 : quiet + 1;
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

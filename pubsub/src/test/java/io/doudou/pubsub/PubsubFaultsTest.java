@@ -1,5 +1,6 @@
 package io.doudou.pubsub;
 
+import static io.doudou.pubsub.PubsubServer.AMPLE;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.received;
 import static io.doudou.testkit.Messaging.receivedSet;
@@ -17,9 +18,11 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
+import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
+import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
@@ -54,9 +57,6 @@ class PubsubFaultsTest {
     /** Enough for several attempts. */
     private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Time for many megabytes on a busy machine. */
-    private static final Duration AMPLE = Duration.ofMinutes(1);
-
     /** The shortest that Pub/Sub allows. */
     private static final Duration LEASE = Duration.ofSeconds(10);
 
@@ -71,11 +71,41 @@ class PubsubFaultsTest {
             var got = received(broker, "orders", Terms.queue("a"));
             publishUntilReceived(broker, "before", got);
             server.kill();
-            assertThatThrownBy(() -> broker.publish("orders", Message.of("lost")))
-                    .isInstanceOf(Unreachable.class)
-                    .hasMessageContaining("127.0.0.1");
+            eventually(() -> isUnreachableInTime(broker));
             server.begin();
             publishUntilReceived(broker, "after", got);
+        }
+    }
+
+    /** Publishing must fail; the result is unknown when the timeout ends during an attempt. */
+    private static boolean isUnreachableInTime(Broker broker) {
+        var failure =
+                assertThatThrownBy(() -> broker.publish("orders", Message.of("lost")))
+                        .isInstanceOfAny(Unreachable.class, Unknown.class)
+                        .hasMessageContaining("127.0.0.1")
+                        .actual();
+        return failure instanceof Unreachable;
+    }
+
+    @Test
+    void closingWaitsForTheLastMessagesOfASubscriptionThatWasIdle() throws Exception {
+        var ticker = new ManualTicker();
+        var got = new LinkedBlockingQueue<String>();
+        try (var server = PubsubServer.start();
+                var broker = new PubsubBroker(server.settings(), ticker, new Random())) {
+            var orders =
+                    broker.subscribe(
+                            "orders", each -> got.add(each.message().text()), Terms.alone());
+            ticker.advance(Duration.ofSeconds(1));
+            var closing = Thread.ofVirtual().start(orders::close);
+            assertThat(closing.join(SHORT)).isFalse();
+            // As after a pause of the process.
+            ticker.advance(Duration.ofSeconds(1));
+            broker.publish("orders", Message.of("last"));
+            assertThat(got.poll(30, TimeUnit.SECONDS)).isEqualTo("last");
+            while (!closing.join(Duration.ofMillis(1))) {
+                ticker.advance(Duration.ofSeconds(1));
+            }
         }
     }
 
@@ -142,7 +172,7 @@ class PubsubFaultsTest {
     @Test
     void largeMessagesDoNotExceedTheSizeOfARequest() throws Exception {
         try (var server = PubsubServer.start();
-                var broker = open(server.settings().with(PubsubOptions.TIMEOUT, AMPLE));
+                var broker = open(server.settings());
                 var publishers = Executors.newVirtualThreadPerTaskExecutor()) {
             var published = new ArrayList<Future<?>>();
             for (int i = 0; i < 30; i++) {
@@ -227,7 +257,7 @@ class PubsubFaultsTest {
     private static Requests requests(PubsubServer server) {
         var login = Login.of(server.settings());
         var connections = Connections.of(server.settings(), login.credentials());
-        return new Requests(connections, Duration.ofSeconds(5), Ticker.system());
+        return new Requests(connections, AMPLE, Ticker.system());
     }
 
     private static void publishUntilReceived(Broker broker, String text, BlockingQueue<String> got)

@@ -81,6 +81,7 @@ class PubsubLoginTest {
         settings =
                 Settings.none()
                         .with(PubsubOptions.ADDRESS, proxy.address())
+                        .with(PubsubOptions.TIMEOUT, PubsubServer.AMPLE)
                         .with(PubsubOptions.TRUST, certificate.certificate().toString())
                         .with(PubsubOptions.CREDENTIALS, account().toString());
     }
@@ -196,7 +197,7 @@ class PubsubLoginTest {
     @Test
     void requestsAndStreamsAreRepeatedWhileAQuotaIsExhausted() throws Exception {
         proxy.refuse(Status.RESOURCE_EXHAUSTED, "Publish", "StreamingPull");
-        try (var broker = open(settings.with(PubsubOptions.TIMEOUT, Duration.ofMinutes(1)))) {
+        try (var broker = open(settings)) {
             var got = received(broker, "orders", Terms.queue("a"));
             var published = new FutureTask<>(() -> broker.publish("orders", Message.of("1")), true);
             Thread.ofVirtual().start(published);

@@ -1,16 +1,21 @@
 package io.doudou.pubsub;
 
 import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Google's in-memory server of Pub/Sub, on a free port of a loopback address. */
 final class PubsubServer implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = RequiredTool.go("pubsub-server");
+
+    /** A timeout that is long enough for many megabytes on a busy machine. */
+    static final Duration AMPLE = Duration.ofMinutes(1);
 
     private final String address;
     private Process process;
@@ -29,7 +34,8 @@ final class PubsubServer implements AutoCloseable {
      * @throws org.opentest4j.TestAbortedException when the program is missing
      */
     static PubsubServer start(String... refusals) throws IOException {
-        return new PubsubServer("127.0.0.1:0", refusals);
+        // Any outgoing connection could take an ephemeral port during an outage.
+        return new PubsubServer("127.0.0.1:" + FreePort.find(), refusals);
     }
 
     private static Process run(String address, String... refusals) throws IOException {
@@ -64,7 +70,8 @@ final class PubsubServer implements AutoCloseable {
     Settings settings() {
         return Settings.none()
                 .with(PubsubOptions.EMULATOR, address)
-                .with(PubsubOptions.PROJECT, "doudou");
+                .with(PubsubOptions.PROJECT, "doudou")
+                .with(PubsubOptions.TIMEOUT, AMPLE);
     }
 
     /** Ends the server as {@code kill -9} does. */
