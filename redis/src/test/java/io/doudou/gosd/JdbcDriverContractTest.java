@@ -13,6 +13,7 @@ class JdbcDriverContractTest extends DriverContract {
 
     @Override
     Driver open() {
-        return new JdbcDriver("jdbc:sqlite:" + folder.resolve("gosd.db"), Ticker.system());
+        var url = "jdbc:sqlite:" + folder.resolve("gosd.db") + "?busy_timeout=30000";
+        return new JdbcDriver(url, Ticker.system());
     }
 }

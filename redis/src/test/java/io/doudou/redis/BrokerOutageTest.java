@@ -239,7 +239,8 @@ class BrokerOutageTest {
 
     @Test
     void publishersWhoseTimeIsOverLeaveTheQueueAndTheirMessagesAreNotStored() throws Exception {
-        try (var here = broker(server.settings(), 1)) {
+        var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofSeconds(2));
+        try (var here = broker(settings, 1)) {
             here.publish("orders", Message.of("first"));
             server.execute("CLIENT", "PAUSE", "20000", "WRITE");
             var refused = new AtomicInteger();

@@ -94,7 +94,9 @@ class RedisOutageTest {
     void pausesGrowWhileTheServerIsDown() throws Exception {
         try (var server = RedisServer.start(RedisServer.REDIS)) {
             server.kill();
-            try (var here = registry(server.settings(), 1)) {
+            // With leases, the failing subscription to changes would cut pauses short.
+            var strict = server.settings().with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
+            try (var here = registry(strict, 1)) {
                 var began = Ticker.system().nanos();
                 here.register(service("users", "a"));
                 var before = attempts(here);

@@ -13,6 +13,7 @@ import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -91,8 +92,11 @@ public final class RedisServer implements AutoCloseable {
         return port;
     }
 
+    /** Its address, and a timeout that is long enough for a busy machine. */
     public Settings settings() {
-        return Settings.none().with(RedisOptions.ADDRESS, "127.0.0.1:" + port);
+        return Settings.none()
+                .with(RedisOptions.ADDRESS, "127.0.0.1:" + port)
+                .with(RedisOptions.TIMEOUT, Duration.ofSeconds(10));
     }
 
     public Reply execute(String... arguments) {

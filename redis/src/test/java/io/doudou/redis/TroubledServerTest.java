@@ -18,6 +18,7 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.stream.TopicStream;
+import io.doudou.redis.wire.Connection;
 import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Server;
 import io.doudou.testkit.RequiredTool;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -93,7 +95,7 @@ class TroubledServerTest {
         try (var server = RedisServer.start(RedisServer.REDIS)) {
             var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
             try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system());
-                    var connection = redis.open()) {
+                    var connection = connected(redis)) {
                 var stream = new TopicStream(redis, "orders", 10);
                 var member = TopicStream.member(Optional.empty(), "a");
                 server.signal("STOP");
@@ -101,6 +103,13 @@ class TroubledServerTest {
                         .isInstanceOf(SocketTimeoutException.class);
             }
         }
+    }
+
+    /** Repeated, because the short timeout also applies to connecting. */
+    private static Connection connected(Redis redis) {
+        var opened = new ArrayList<Connection>();
+        eventually(SOON, despiteOutages(() -> opened.add(redis.open())));
+        return opened.getFirst();
     }
 
     @Test
@@ -116,10 +125,11 @@ class TroubledServerTest {
     private static void aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas(RequiredTool tool)
             throws Exception {
         try (var server = RedisServer.start(tool)) {
+            var ttl = Duration.ofSeconds(3);
             var settings =
                     server.settings()
-                            .with(PluginOptions.REGISTER_TTL, Duration.ofSeconds(2))
-                            .with(RedisOptions.REFRESH, Duration.ofMillis(200));
+                            .with(PluginOptions.REGISTER_TTL, ttl)
+                            .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(200));
             try (var here = RedisOutageTest.registry(settings, 1);
                     var there = RedisOutageTest.registry(settings, 2);
                     var broker = broker(settings, 1)) {
@@ -132,7 +142,7 @@ class TroubledServerTest {
                         .hasMessageContaining("maxmemory");
                 there.register(RedisOutageTest.service("users", "b"));
                 var full = Ticker.system().nanos();
-                eventually(SOON, () -> isPast(full, Duration.ofSeconds(3)));
+                eventually(SOON, () -> isPast(full, ttl));
                 assertThat(server.execute("HVALS", "gosd").list()).as("after its lease").hasSize(1);
                 server.execute("CONFIG", "SET", "maxmemory", "0");
                 eventually(SOON, () -> server.execute("HLEN", "gosd").number() == 2);

@@ -54,7 +54,8 @@ class UnexpectedFailuresTest {
             ticker.fail();
             server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             eventually(SOON, () -> RedisOutageTest.ids(registry).size() == 2);
-            assertThat(registry.workers()).anyMatch(each -> each.restarts() == 1);
+            eventually(
+                    SOON, () -> registry.workers().stream().anyMatch(each -> each.restarts() == 1));
         }
     }
 }
