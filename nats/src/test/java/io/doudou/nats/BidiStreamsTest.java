@@ -10,7 +10,6 @@ import io.doudou.time.Ticker;
 import io.doudou.transport.Conversation;
 import io.doudou.transport.Transport;
 import io.nats.client.MessageHandler;
-import io.nats.client.Nats;
 import io.nats.client.impl.NatsMessage;
 
 import org.junit.jupiter.api.AutoClose;
@@ -62,7 +61,9 @@ class BidiStreamsTest {
     void streamsEndWithTheConnectionAndNewOnesCanBeOpenedAfterwards() throws Exception {
         var echo = new Echo();
         try (var transport = transport();
-                var other = transport();
+                var other =
+                        new NatsTransport(
+                                server.withDefaultTimeout(), Ticker.system(), new Random());
                 var arrivals = transport.listen("", echo);
                 var talk = other.open(arrivals.address(), OPENING, LONG)) {
             talk.send(Message.of("1"));
@@ -102,7 +103,7 @@ class BidiStreamsTest {
         var echo = new Echo();
         try (var transport = transport();
                 var arrivals = transport.listen("", echo)) {
-            var caller = Nats.connect(server.url());
+            var caller = server.connect();
             var inbox = caller.createInbox();
             caller.subscribe(inbox);
             caller.request(raw(arrivals.address(), NatsTransport.OPENS, inbox)).get();
@@ -115,7 +116,7 @@ class BidiStreamsTest {
     @Test
     void aCalledNodeThatVanishesIsNoticed() throws Exception {
         try (var transport = transport()) {
-            var answerer = Nats.connect(server.url());
+            var answerer = server.connect();
             var inbox = answerer.createInbox();
             answerer.subscribe(inbox);
             MessageHandler opens =
@@ -136,7 +137,7 @@ class BidiStreamsTest {
     @Test
     void anInvalidFrameEndsItsStreamAndNoOther() throws Exception {
         var echo = new Echo();
-        var rawClient = Nats.connect(server.url());
+        var rawClient = server.connect();
         try (var transport = transport();
                 var arrivals = transport.listen("", echo);
                 var talk = transport.open(arrivals.address(), OPENING, LONG)) {

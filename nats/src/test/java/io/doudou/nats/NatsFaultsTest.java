@@ -20,10 +20,10 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FailingTicker;
+import io.doudou.testkit.LogLines;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Transport;
-import io.nats.client.Nats;
 import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StreamConfiguration;
 
@@ -171,7 +171,7 @@ class NatsFaultsTest {
     void everythingGoesOnWhenTheServerHadRefusedTheTokenForAWhile() throws Exception {
         var lines = "jetstream { store_dir: \"%%s\" }\nauthorization { token: %s }";
         server = NatsServer.start(lines.formatted("right"));
-        var settings = server.settings().with(NatsOptions.TOKEN, "right");
+        var settings = server.withDefaultTimeout().with(NatsOptions.TOKEN, "right");
         try (var broker = broker(settings);
                 var other = broker(settings);
                 var transport = transport(settings);
@@ -202,7 +202,7 @@ class NatsFaultsTest {
                         .name("SHOP")
                         .subjects("orders")
                         .retentionPolicy(RetentionPolicy.WorkQueue);
-        try (var connection = Nats.connect(server.url());
+        try (var connection = server.connect();
                 var broker = broker(server.settings())) {
             connection.jetStreamManagement().addStream(configuration.build());
             broker.publish("orders", Message.of("early"));
@@ -223,7 +223,7 @@ class NatsFaultsTest {
             eventually(() -> isReceived(other, received) && !failing.isAlive());
             received.clear();
             eventually(() -> isReceived(other, received));
-            assertThat(broker.workers()).anyMatch(each -> each.restarts() == 1);
+            eventually(() -> broker.workers().stream().anyMatch(each -> each.restarts() == 1));
         }
     }
 
@@ -238,6 +238,7 @@ class NatsFaultsTest {
     @Test
     void callsGoOnWithinFiveSecondsAfterTheServerIsBack() throws Exception {
         server = NatsServer.start();
+        var arrived = new CountDownLatch(1);
         try (var transport = transport(server.settings());
                 var other = transport(server.settings());
                 var echo = transport.listen("", request -> request);
@@ -245,11 +246,13 @@ class NatsFaultsTest {
                         transport.listen(
                                 "",
                                 request -> {
+                                    arrived.countDown();
                                     new CountDownLatch(1).await();
                                     return request;
                                 })) {
             var calling = new FutureTask<>(() -> other.call(slow.address(), Message.of("x"), LONG));
             Thread.ofVirtual().start(calling);
+            arrived.await();
             assertThat(other.call(echo.address(), Message.of("1"), LONG).text()).isEqualTo("1");
             server.kill();
             assertThatThrownBy(() -> calling.get(5, TimeUnit.SECONDS))
@@ -372,10 +375,7 @@ class NatsFaultsTest {
     @Test
     void withoutStreamsAPublisherDoesNotWaitPastItsDeadlineForAConnection() {
         server = NatsServer.prepare();
-        var settings =
-                server.settings()
-                        .with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE)
-                        .with(NatsOptions.CONNECT_TIMEOUT, Duration.ofSeconds(10));
+        var settings = server.settings().with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE);
         try (var broker = broker(settings)) {
             var began = Ticker.system().nanos();
             assertThatThrownBy(() -> publishSoon(broker)).isInstanceOf(Unreachable.class);
@@ -387,8 +387,7 @@ class NatsFaultsTest {
     @Test
     void theErrorWithoutJetStreamSaysHowToEnableIt() {
         server = NatsServer.startWithoutStreams();
-        // A subscription that is made before the connection is deferred, not refused.
-        try (var broker = broker(server.settings().with(NatsOptions.CONNECT_TIMEOUT, LONG))) {
+        try (var broker = broker(server.settings())) {
             assertThatThrownBy(() -> broker.subscribe("orders", delivery -> {}, Terms.alone()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("-js", "GDD_NATS_DELIVERY=core");
@@ -403,7 +402,8 @@ class NatsFaultsTest {
         var slow = new AtomicInteger();
         var quick = new AtomicInteger();
         try (var broker = broker(settings);
-                var publisher = broker(settings)) {
+                var publisher = broker(settings);
+                var log = new LogLines(CoreMessageBuffer.class)) {
             broker.subscribe("orders", countingAfter(gate, slow), Terms.alone().waiting(10));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
             broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
@@ -411,6 +411,7 @@ class NatsFaultsTest {
                 publisher.publish("orders", Message.of("" + i));
             }
             eventually(() -> quick.get() == 100);
+            log.await("dropped");
             gate.countDown();
             eventually(() -> slow.get() >= 10);
             assertThat(slow.get()).isLessThan(50);
@@ -424,7 +425,7 @@ class NatsFaultsTest {
         var gate = new CountDownLatch(1);
         var terms =
                 new SubjectSubscription.Terms(List.of("photos"), Optional.empty(), 1000, 100_000);
-        var connection = Nats.connect(server.url());
+        var connection = server.connect();
         try {
             var slow =
                     new SubjectSubscription(

@@ -9,8 +9,8 @@ import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Terms;
 import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
-import io.nats.client.Nats;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class NatsMemoryTest {
             takeSlowly(broker);
             isTaking.countDown();
             publish(broker, "before");
-            var others = Nats.connect(server.url());
+            var others = server.connect();
             others.publish(Subjects.of("orders"), new byte[3 << 20]);
             others.flush(Duration.ofSeconds(30));
             others.close();
@@ -86,12 +86,14 @@ class NatsMemoryTest {
     }
 
     @Test
-    void coreNatsDropsMessagesOverTheMemoryLimit() {
+    void coreNatsDropsMessagesOverTheMemoryLimit() throws Exception {
         server = NatsServer.startWithoutStreams();
         var core = server.settings().with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE);
-        try (var broker = open(core)) {
+        try (var broker = open(core);
+                var log = new LogLines(CoreMessageBuffer.class)) {
             takeSlowly(broker);
             ALL.forEach(number -> publish(broker, number));
+            log.await("dropped");
             isTaking.countDown();
             eventually(
                     () -> {

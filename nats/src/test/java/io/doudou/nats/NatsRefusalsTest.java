@@ -65,7 +65,7 @@ class NatsRefusalsTest {
     @Test
     void aWrongPasswordIsReportedAndTheRightOneWorks() throws Exception {
         server = NatsServer.start(STREAMS + "authorization { user: shop, password: right }");
-        var user = server.settings().with(NatsOptions.USER, "shop");
+        var user = server.withDefaultTimeout().with(NatsOptions.USER, "shop");
         refuses(server.settings(), "GDD_NATS_USER");
         try (var broker = broker(user.with(NatsOptions.PASSWORD, "wrong"))) {
             assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
@@ -87,7 +87,7 @@ class NatsRefusalsTest {
     }
 
     private Settings at(String login) {
-        return Settings.none()
+        return server.settings()
                 .with(NatsOptions.SERVERS, server.url().replace("nats://", "nats://" + login));
     }
 

@@ -17,8 +17,8 @@ import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
-import io.nats.client.Message;
-import io.nats.client.Nats;
+import io.nats.client.Connection;
+import io.nats.client.Subscription;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -29,12 +29,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** Tests the registry's messages, and the loss of servers and nodes. */
 @Timeout(60)
 class NatsRegistryServerTest {
+
+    private static final Duration LONG = Duration.ofSeconds(20);
 
     private static final Service USERS =
             new Service(
@@ -64,19 +64,18 @@ class NatsRegistryServerTest {
 
     @Test
     void aQueryGetsAResponseInTheFormatOfGoMicro() throws Exception {
+        var connection = server.connect();
+        var queries = queries(connection);
         try (var registry = open(server.settings())) {
             registry.register(USERS);
             assertThat(registry.list()).containsExactly("users");
-            var connection = Nats.connect(server.url());
-            var responses = new LinkedBlockingQueue<String>();
-            var inbox = connection.createInbox();
-            connection
-                    .createDispatcher(
-                            response -> responses.add(new String(response.getData(), UTF_8)))
-                    .subscribe(inbox);
+            assertThat(queries.nextMessage(LONG)).as("the registry is subscribed").isNotNull();
             var query = "{\"Service\":{\"name\":\"users\"},\"Action\":\"get\"}";
-            connection.publish(NatsRegistry.QUERY, inbox, query.getBytes(UTF_8));
-            assertThat(responses.poll(20, TimeUnit.SECONDS))
+            assertThat(
+                            connection
+                                    .request(NatsRegistry.QUERY, query.getBytes(UTF_8), LONG)
+                                    .getData())
+                    .asString(UTF_8)
                     .startsWith("{\"name\":\"users\",\"version\":\"1\",")
                     .contains(
                             "\"nodes\":[{\"id\":\"users-1\",\"address\":\"127.0.0.1:6060\","
@@ -94,6 +93,7 @@ class NatsRegistryServerTest {
             one.register(USERS);
             seen(watch, 1);
             server.kill();
+            eventually(() -> isFailing(other.workers()));
             assertThat(other.lookup("users")).containsExactly(USERS);
             assertThatThrownBy(() -> other.lookup("orders")).isInstanceOf(Unreachable.class);
             one.register(Service.of("users", List.of(node("users-2", "http://127.0.0.1:6061"))));
@@ -111,7 +111,7 @@ class NatsRegistryServerTest {
         try (var registry = open(patient)) {
             registry.register(USERS);
             assertThat(registry.list()).containsExactly("users");
-            var other = Nats.connect(server.url());
+            var other = server.connect();
             // The query waits for this monitor until the connection is known to be broken.
             synchronized (registry) {
                 eventually(
@@ -124,7 +124,7 @@ class NatsRegistryServerTest {
                 eventually(() -> isFailing(registry.workers()));
             }
             try {
-                eventually(Duration.ofSeconds(20), () -> !isHandlingMessage());
+                eventually(LONG, () -> !isHandlingMessage());
             } finally {
                 server.begin();
             }
@@ -140,11 +140,12 @@ class NatsRegistryServerTest {
     @Test
     void aNodeThatRespondsNoMoreIsGone() throws Exception {
         var settings = server.settings().with(NatsOptions.REGISTRY_REFRESH, Duration.ofSeconds(1));
-        var connection = Nats.connect(server.url());
+        var connection = server.connect();
+        var queries = queries(connection);
         try (var registry = open(settings);
                 var watch = registry.watch("users")) {
-            // After this look-up the registry is subscribed.
             assertThat(registry.lookup("users")).isEmpty();
+            assertThat(queries.nextMessage(LONG)).as("the registry is subscribed").isNotNull();
             seen(watch, 0);
             connection.publish(NatsRegistry.WATCH, ServiceJson.write(ServiceJson.CREATE, USERS));
             assertThat(seen(watch, 1).getFirst().nodes())
@@ -158,24 +159,25 @@ class NatsRegistryServerTest {
     @Test
     void aNodeWhoseProgramHasCrashedIsGoneAfterASecondQuery() throws Exception {
         var settings = server.settings().with(NatsOptions.REGISTRY_REFRESH, Duration.ofSeconds(3));
-        var queries = new LinkedBlockingQueue<Message>();
-        var listener = Nats.connect(server.url());
-        listener.createDispatcher(queries::add).subscribe(NatsRegistry.QUERY);
+        var listener = server.connect();
+        var queries = queries(listener);
         try (var registry = open(settings);
                 var watch = registry.watch("users")) {
             assertThat(registry.lookup("users")).isEmpty();
+            assertThat(queries.nextMessage(LONG)).as("the registry is subscribed").isNotNull();
             seen(watch, 0);
-            var crashing = Nats.connect(server.url());
+            var crashing = server.connect();
             var inbox = crashing.createInbox();
             crashing.createDispatcher(_ -> {}).subscribe(inbox);
             crashing.publish(
                     NatsRegistry.WATCH, inbox, ServiceJson.write(ServiceJson.CREATE, USERS));
             seen(watch, 1);
-            queries.clear();
+            listener.flush(LONG);
+            var before = queries.getPendingMessageCount();
             crashing.close();
             assertThat(seen(watch, 0)).isEmpty();
-            listener.flush(Duration.ofSeconds(5));
-            assertThat(queries).hasSizeBetween(1, 2);
+            listener.flush(LONG);
+            assertThat(queries.getPendingMessageCount() - before).isBetween(1L, 2L);
         }
         listener.close();
     }
@@ -183,23 +185,21 @@ class NatsRegistryServerTest {
     @Test
     void aListKeepsItsResponsesWhenAnotherOneBegins() throws Exception {
         var ticker = new ManualTicker();
-        var timeout = Duration.ofSeconds(20);
-        var other = Nats.connect(server.url());
-        var queries = other.subscribe(NatsRegistry.QUERY);
-        other.flush(timeout);
+        var other = server.connect();
+        var queries = queries(other);
         try (var registry = new NatsRegistry(server.settings(), ticker)) {
             registry.register(USERS);
             var first = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(first);
             var orders = Service.of("orders", List.of(node("orders-1", "http://127.0.0.1:6061")));
-            other.publish(queries.nextMessage(timeout).getReplyTo(), MicroJson.write(orders));
+            other.publish(queries.nextMessage(LONG).getReplyTo(), MicroJson.write(orders));
             // The registry responds to this query after it has read that response.
             var users = ServiceJson.query("users");
-            assertThat(other.request(NatsRegistry.QUERY, users, timeout)).isNotNull();
-            assertThat(queries.nextMessage(timeout).getData()).isEqualTo(users);
+            assertThat(other.request(NatsRegistry.QUERY, users, LONG)).isNotNull();
+            assertThat(queries.nextMessage(LONG).getData()).isEqualTo(users);
             var second = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(second);
-            assertThat(queries.nextMessage(timeout)).isNotNull();
+            assertThat(queries.nextMessage(LONG)).isNotNull();
             eventually(
                     () -> {
                         ticker.advance(Duration.ofSeconds(1));
@@ -213,7 +213,7 @@ class NatsRegistryServerTest {
 
     @Test
     void invalidMessagesAreSkipped() throws Exception {
-        var connection = Nats.connect(server.url());
+        var connection = server.connect();
         try (var registry = open(server.settings())) {
             registry.register(USERS);
             assertThat(registry.list()).containsExactly("users");
@@ -226,6 +226,12 @@ class NatsRegistryServerTest {
             assertThat(registry.list()).containsExactly("users");
         }
         connection.close();
+    }
+
+    private static Subscription queries(Connection listener) throws Exception {
+        var queries = listener.subscribe(NatsRegistry.QUERY);
+        listener.flush(LONG);
+        return queries;
     }
 
     private static Settings shortTimeout(NatsServer server) {

@@ -4,7 +4,9 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
+import io.nats.client.Connection;
 import io.nats.client.Nats;
+import io.nats.client.Options;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,12 +15,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A real server with JetStream on free ports, in a folder that begins empty. */
 final class NatsServer implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = RequiredTool.debian("nats-server");
+
+    /** For connecting and for JetStream requests; long enough for a busy machine. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Path program = PROGRAM.require();
     private final ServerProcess process = new ServerProcess("nats");
@@ -103,7 +109,17 @@ final class NatsServer implements AutoCloseable {
     }
 
     Settings settings() {
+        return withDefaultTimeout().with(NatsOptions.CONNECT_TIMEOUT, TIMEOUT);
+    }
+
+    /** The default timeout, for tests that wait for it to end: a refused login takes so long. */
+    Settings withDefaultTimeout() {
         return Settings.none().with(NatsOptions.SERVERS, url());
+    }
+
+    /** A connection of another program. */
+    Connection connect() throws IOException, InterruptedException {
+        return Nats.connect(Options.builder().server(url()).connectionTimeout(TIMEOUT).build());
     }
 
     String url() {
@@ -112,7 +128,7 @@ final class NatsServer implements AutoCloseable {
 
     /** Deletes all streams of earlier tests. */
     void deleteAll() throws Exception {
-        var connection = Nats.connect(url());
+        var connection = connect();
         var management = connection.jetStreamManagement();
         for (var name : management.getStreamNames()) {
             management.deleteStream(name);
