@@ -1,5 +1,8 @@
 package io.doudou.kafka;
 
+import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
@@ -39,6 +42,8 @@ class KafkaFullDiskTest {
                     .hasMessageContaining("disk");
             assertThat(stored).isNotEmpty();
             server.restartWithDisk(4 * MEGABYTES);
+            // The server opens its port some time before it has recovered its logs.
+            eventually(() -> isPublished(broker, "ready", ""));
             publish(broker, "last");
             var received = new ArrayList<String>();
             while (!received.contains("last")) {

@@ -103,6 +103,14 @@ class KafkaLoginsTest {
                         "shop", new ScramCredentialInfo(mechanism, 4096), password);
         try (var admin = Admin.create(new ClientSettings(settings).with(Map.of()))) {
             admin.alterUserScramCredentials(List.of(change)).all().get();
+            // The controller has confirmed it; the server that checks logins learns of it later.
+            eventually(
+                    () ->
+                            admin.describeUserScramCredentials()
+                                    .all()
+                                    .get()
+                                    .toString()
+                                    .contains(mechanism.name()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.kafka;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
 
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
@@ -8,6 +9,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.testkit.JavaLauncher;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.testkit.SmallDisk;
+import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
@@ -22,6 +24,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -100,6 +103,18 @@ final class KafkaServer implements AutoCloseable {
         process.run(
                 java("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", configuration()));
         begin();
+        warmUp();
+    }
+
+    /** On a busy machine, the first message and the first group take longer than a broker waits. */
+    private void warmUp() throws InterruptedException {
+        var own = settings();
+        try (var broker = new KafkaBroker(own, Ticker.system(), new Random())) {
+            eventually(() -> isPublished(broker, "first", ""));
+            committed(own, "first");
+        } catch (ExecutionException failed) {
+            throw new IllegalStateException("the server of Kafka has no groups", failed);
+        }
     }
 
     /** Another server, whose disk is soon full. */
@@ -181,7 +196,8 @@ final class KafkaServer implements AutoCloseable {
     }
 
     /** The sum of the offsets that a consumer group of these settings has stored. */
-    long committed(Settings settings, String group) throws Exception {
+    long committed(Settings settings, String group)
+            throws ExecutionException, InterruptedException {
         try (var admin = admin(settings)) {
             var offsets = admin.listConsumerGroupOffsets(settings.get(KafkaOptions.PREFIX) + group);
             return offsets.partitionsToOffsetAndMetadata().get().values().stream()
