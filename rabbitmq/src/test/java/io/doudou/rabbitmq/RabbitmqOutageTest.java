@@ -88,7 +88,8 @@ class RabbitmqOutageTest {
             server.kill();
             assertThatThrownBy(stream::receive).isInstanceOf(Unknown.class);
             stream.close();
-            assertThatThrownBy(() -> caller.call(echo.address(), Message.of("2"), TIMEOUT))
+            var soon = Duration.ofMillis(300);
+            assertThatThrownBy(() -> caller.call(echo.address(), Message.of("2"), soon))
                     .isInstanceOf(ServiceException.class)
                     .hasMessageContaining("RabbitMQ");
             server.begin();

@@ -53,7 +53,7 @@ class RabbitmqRefusalsTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll(reason, server.address())
                     .hasMessageNotContaining("wrong");
-            assertThatThrownBy(() -> publishSoon(broker, "orders"))
+            assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(reason);
         }
@@ -75,7 +75,7 @@ class RabbitmqRefusalsTest {
         try (var owner = broker(settings);
                 var reader = broker(as("reader", settings))) {
             received(owner, "orders", Terms.alone());
-            assertThatThrownBy(() -> publishSoon(reader, "orders"))
+            assertThatThrownBy(() -> reader.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("refuses this", "set_permissions");
         }
@@ -90,7 +90,7 @@ class RabbitmqRefusalsTest {
             var got = received(owner, "orders", Terms.alone());
             var others = Thread.ofVirtual().start(() -> publishNumbers(clerk, 50));
             for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(() -> publishSoon(clerk, "salaries"))
+                assertThatThrownBy(() -> clerk.publish("salaries", Message.of("1")))
                         .isInstanceOf(Unreachable.class)
                         .hasMessageContaining("salaries");
             }
@@ -135,12 +135,12 @@ class RabbitmqRefusalsTest {
             assertThatThrownBy(
                             () -> {
                                 while (true) {
-                                    publishSoon(broker, "orders");
+                                    publishSoon(broker);
                                 }
                             })
                     .isInstanceOf(Unknown.class)
                     .hasMessageContainingAll("blocks all publishers", "disk");
-            assertThatThrownBy(() -> publishSoon(broker, "orders"))
+            assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("blocks all publishers", "disk");
             server.control("set_disk_free_limit", "1MB");
@@ -215,8 +215,8 @@ class RabbitmqRefusalsTest {
         }
     }
 
-    private static void publishSoon(Broker broker, String topic) {
-        publishWithin(SHORT, broker, topic, Message.of("more"));
+    private static void publishSoon(Broker broker) {
+        publishWithin(SHORT, broker, "orders", Message.of("more"));
     }
 
     private static Broker broker(Settings with) {

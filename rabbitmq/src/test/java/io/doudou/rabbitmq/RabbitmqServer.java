@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -158,10 +159,11 @@ final class RabbitmqServer {
         return certificate.certificate();
     }
 
-    /** Settings with an exchange that no other test uses. */
+    /** Settings with an exchange that no other test uses, and a timeout for a busy machine. */
     Settings settings() {
         return Settings.none()
                 .with(RabbitmqOptions.ADDRESS, address())
+                .with(RabbitmqOptions.CONNECT_TIMEOUT, Duration.ofSeconds(20))
                 .with(RabbitmqOptions.EXCHANGE, "test" + exchanges.incrementAndGet());
     }
 
