@@ -1,6 +1,7 @@
 package io.doudou.mqtt;
 
 import static io.doudou.testkit.Eventually.eventually;
+import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.publishWithin;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -202,6 +203,8 @@ class MqttLossTest {
             publish(publisher, 1);
             cable.unplug();
             server.stop();
+            // From now on the publisher knows that its connection is lost.
+            assertThat(isPublished(publisher, "orders", "lost")).isFalse();
             server.begin();
             var soon = Duration.ofMillis(300);
             assertThatThrownBy(() -> publishWithin(soon, publisher, "orders", LATE))
