@@ -22,6 +22,7 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
     /** Concurrent publishers in one program; each waits until its {@code publish} returns. */
     private static final int PUBLISHERS = 32;
 
+    /** The measured rounds, which follow one round of warm-up. */
     private static final int ROUNDS = 9;
 
     /** A round sends the plan's messages divided by this. */
@@ -91,7 +92,7 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
                                 ? BrokerSpeed.of(subscriber.broker(), subscriber.broker())
                                 : BrokerSpeed.of(publisher.broker(), subscriber.broker());
                 var library = brokerCase.open(backend)) {
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round <= ROUNDS; round++) {
                 ours.add(measureRound(broker));
                 if (library != null) {
                     bare.add(measureRound(library));
@@ -121,8 +122,9 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
                 plan.messages() / ROUND_DIVISOR, plan.singles() / ROUND_DIVISOR, PUBLISHERS);
     }
 
+    /** Reports the medians without the first round, which is the warm-up. */
     private void report(String name, List<Speed> rounds) {
-        var speed = Speed.median(rounds);
+        var speed = Speed.median(rounds.subList(1, rounds.size()));
         report.line(
                 "%-16s %9.0f messages/s; one alone %7.1f us, p99 %8.1f us",
                 name, speed.perSecond(), speed.micros(), speed.p99Micros());
