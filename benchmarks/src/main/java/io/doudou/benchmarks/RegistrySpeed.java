@@ -7,6 +7,7 @@ import io.doudou.option.Settings;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.registry.Watch;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,11 +16,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures how long a node takes to register, how long a client takes to find it, and how long to
- * choose it for a call.
+ * Measures how long a node takes to register, how long until a watcher in another registry client
+ * has it, and how long a client takes to choose it for a call.
  */
 final class RegistrySpeed {
 
@@ -41,7 +45,7 @@ final class RegistrySpeed {
         this.service = Service.of(USERS, List.of(new Node("users-1", node.address(), Map.of())));
     }
 
-    static void measure(SystemsPlan plan, Report report) throws IOException {
+    static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {
         try (var node = node();
                 var registry = Registry.inMemory()) {
             new RegistrySpeed(plan, report, node).of("memory", registry, registry);
@@ -52,9 +56,12 @@ final class RegistrySpeed {
         IsolatedNetwork.run(plan.isolatedArguments("registries"), report);
     }
 
-    static void measure(Systems systems, SystemsPlan plan, Report report) {
+    static void measure(Systems systems, SystemsPlan plan, Report report)
+            throws InterruptedException {
         try (var node = node()) {
-            systems.backends().forEach(new RegistrySpeed(plan, report, node)::of);
+            for (var backend : systems.backends()) {
+                new RegistrySpeed(plan, report, node).of(backend);
+            }
         }
     }
 
@@ -62,7 +69,7 @@ final class RegistrySpeed {
         return Application.onFreePort(Settings.none()).start();
     }
 
-    private void of(Systems.SystemBackend backend) {
+    private void of(Systems.SystemBackend backend) throws InterruptedException {
         report.progress("registers and looks up: " + backend.name());
         try (var publisher = backend.open(0);
                 var consumer = backend.open(1)) {
@@ -70,19 +77,20 @@ final class RegistrySpeed {
         }
     }
 
-    private void of(String name, Registry publisher, Registry consumer) {
+    private void of(String name, Registry publisher, Registry consumer)
+            throws InterruptedException {
         var nanos = registrations(publisher);
         var median = nanos[nanos.length / 2] / 1e3;
         var p99 = nanos[nanos.length * 99 / 100] / 1e3;
-        var first = firstLookUp(consumer);
+        var arrival = medianArrivalMillis(publisher, consumer);
         var selection = perChoice(consumer);
         report.line(
-                "%-9s registers in %8.1f us, p99 %9.1f us; is found in %9.1f us; a client chooses"
-                        + " it in %6.3f us",
-                name, median, p99, first, selection);
+                "%-9s registers in %8.1f us, p99 %9.1f us; a watcher has it in %9.3f ms; a client"
+                        + " chooses it in %6.3f us",
+                name, median, p99, arrival, selection);
         report.result("registry." + name + ".register.us", median);
         report.result("registry." + name + ".register.p99.us", p99);
-        report.result("registry." + name + ".first.us", first);
+        report.result("registry." + name + ".watch.ms", arrival);
         report.result("registry." + name + ".lookup.us", selection);
     }
 
@@ -99,15 +107,54 @@ final class RegistrySpeed {
         return nanos;
     }
 
-    /** Microseconds until a registry that has not looked up the service yet finds its node. */
-    private static double firstLookUp(Registry registry) {
-        long begin = System.nanoTime();
-        while (registry.lookup(USERS).isEmpty()) {
-            if (System.nanoTime() - begin > SystemsPlan.TIMEOUT.toNanos()) {
-                throw new IllegalStateException("what was registered is not found");
+    /** A registry that polls gets fewer samples, because each may take half a minute. */
+    private double medianArrivalMillis(Registry publisher, Registry consumer)
+            throws InterruptedException {
+        try (var warmUp = watch(consumer, USERS)) {
+            awaitNode(warmUp);
+        }
+        var millis = new ArrayList<Double>();
+        long end = System.nanoTime() + SystemsPlan.TIMEOUT.toNanos();
+        for (int i = 0; i < plan.arrivals() && System.nanoTime() - end < 0; i++) {
+            var node = new Node("new-" + i, service.nodes().getFirst().address(), Map.of());
+            millis.add(arrivalMillis(Service.of("new" + i, List.of(node)), publisher, consumer));
+        }
+        return ServerResults.median(millis);
+    }
+
+    /**
+     * The time from the call of {@code register} until a watch that was open before has the node.
+     */
+    private static double arrivalMillis(Service added, Registry publisher, Registry consumer)
+            throws InterruptedException {
+        try (var watch = watch(consumer, added.name())) {
+            watch.next().orElseThrow();
+            // Lets the watch become idle, and keeps the samples out of step with short timers.
+            Pause.of(Duration.ofMillis(ThreadLocalRandom.current().nextInt(100, 600)));
+            long begin = System.nanoTime();
+            publisher.register(added);
+            awaitNode(watch);
+            return (System.nanoTime() - begin) / 1e6;
+        } finally {
+            publisher.deregister(added);
+        }
+    }
+
+    /** A watch that closes at the timeout, because {@link Watch#next} has none. */
+    private static Watch watch(Registry registry, String name) {
+        var watch = registry.watch(name);
+        CompletableFuture.delayedExecutor(SystemsPlan.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .execute(watch::close);
+        return watch;
+    }
+
+    private static void awaitNode(Watch watch) throws InterruptedException {
+        for (var known = watch.next(); known.isPresent(); known = watch.next()) {
+            if (!known.get().isEmpty()) {
+                return;
             }
         }
-        return (System.nanoTime() - begin) / 1e3;
+        throw new IllegalStateException("a registered node does not reach its watcher");
     }
 
     /** The time from the start of a call until the client has chosen a node from its local view. */

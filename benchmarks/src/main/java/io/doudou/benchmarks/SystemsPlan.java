@@ -58,6 +58,11 @@ record SystemsPlan(
                 Duration.ofSeconds(5));
     }
 
+    /** The number of new services whose arrival at a watcher is timed, per registry. */
+    int arrivals() {
+        return registrations / 10;
+    }
+
     /** Whether a part, or a subset such as {@code brokers.kafka}, is to be measured. */
     boolean isWanted(String name) {
         return only.isEmpty()
