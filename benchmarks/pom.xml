@@ -92,7 +92,7 @@
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
     </dependency>
-    <!-- The floors to compare with; our own servers load nothing of them. -->
+    <!-- The baselines to compare with; our own servers load nothing of them. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>

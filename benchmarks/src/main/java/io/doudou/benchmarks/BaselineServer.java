@@ -8,9 +8,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 
 /**
- * The baseline ("floor"): the same service hand-written on the raw engine, as event-loop callbacks.
- * It has no routing, validation, filters or metrics, and a blocking handler would stall all
- * requests.
+ * The baseline: the same service hand-written on the raw engine, as event-loop callbacks. It has no
+ * routing, validation, filters or metrics, and a blocking handler would stall all requests.
  */
 final class BaselineServer extends VerticleBase {
 

@@ -56,7 +56,7 @@ final class Bench {
     }
 
     private void requests() {
-        try (var baseline = ServerProcess.start("floor", Map.of());
+        try (var baseline = ServerProcess.start("baseline", Map.of());
                 var ours = ServerProcess.start("users", SERVICE);
                 var peer = ServerProcess.peer("users", Map.of())) {
             report.result("http.rss.mb", ours.residentMb());
@@ -70,10 +70,10 @@ final class Bench {
     }
 
     private void gateway() {
-        try (var upstream = ServerProcess.start("floor", Map.of())) {
+        try (var upstream = ServerProcess.start("baseline", Map.of())) {
             var address = new HashMap<>(SERVICE);
             address.put("USERSVC", "http://" + upstream.address());
-            try (var baseline = ServerProcess.start("floor-gateway", address);
+            try (var baseline = ServerProcess.start("baseline-gateway", address);
                     var ours = ServerProcess.start("gateway", address);
                     var peer = ServerProcess.peer("gateway", address)) {
                 var results = compare("gateway", BenchRequest.getUser(), baseline, ours, peer);
@@ -92,7 +92,7 @@ final class Bench {
         report.progress(scenario);
         var sides =
                 List.of(
-                        new Comparison.Side(scenario + " floor", baseline),
+                        new Comparison.Side(scenario + " baseline", baseline),
                         new Comparison.Side(scenario + " generated", ours),
                         new Comparison.Side(scenario + " Vert.x web", peer));
         var results = new Comparison(generator, request).measure(sides, plan);

@@ -43,8 +43,8 @@ record GrpcSpeed(SystemsPlan plan, Report report) {
         var directly = Map.of(BaselineGrpc.PORT, "" + directPort, BaselineGrpc.DIRECT, "true");
         try (var baseline =
                         ServerProcess.startWithAllLibraries(
-                                "floor-grpc", Map.of(BaselineGrpc.PORT, "" + port));
-                var direct = ServerProcess.startWithAllLibraries("floor-grpc", directly);
+                                "baseline-grpc", Map.of(BaselineGrpc.PORT, "" + port));
+                var direct = ServerProcess.startWithAllLibraries("baseline-grpc", directly);
                 var ours = ServerProcess.startWithAllLibraries("users", Bench.SERVICE)) {
             var servers =
                     List.of(

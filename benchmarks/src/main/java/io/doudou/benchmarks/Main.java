@@ -41,9 +41,9 @@ final class Main {
             case "lonely-systems" -> SystemsBench.runMulticast(Arrays.asList(rest));
             case "zookeeper" -> ZooKeeperHost.run(rest[0], rest[1]);
             case "gossip-nodes" -> GossipNodes.run(rest);
-            case "floor" -> BaselineServer.run(number("--port", rest));
-            case "floor-grpc" -> BaselineGrpc.run(number("--port", rest));
-            case "floor-gateway" -> BaselineGateway.run(number("--port", rest), upstreamPort());
+            case "baseline" -> BaselineServer.run(number("--port", rest));
+            case "baseline-grpc" -> BaselineGrpc.run(number("--port", rest));
+            case "baseline-gateway" -> BaselineGateway.run(number("--port", rest), upstreamPort());
             default -> exitWithUsage();
         }
     }
@@ -121,8 +121,8 @@ final class Main {
         System.err.println(
                 "usage: bench http|fair|frameworks|gossip|rpc|systems [--quick], bench gossip"
                     + " --packets, bench kill KILL|TERM|INT|rolling, bench soak, or a server:"
-                    + " users, gateway, front, heavy, feed, floor, floor-gateway, floor-grpc, each"
-                    + " with --port");
+                    + " users, gateway, front, heavy, feed, baseline, baseline-gateway,"
+                    + " baseline-grpc, each with --port");
         System.exit(2);
     }
 }

@@ -3,7 +3,7 @@ package io.doudou.benchmarks;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.sun.management.ThreadMXBean;
 
-import io.doudou.benchmarks.floor.Page;
+import io.doudou.benchmarks.baseline.Page;
 import io.doudou.codec.Codec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
@@ -73,13 +73,13 @@ final class ProtoSpeed {
                     pair.theirs.garbage());
         }
         report.result("proto.us", both.ours.micros());
-        report.result("proto.floor.us", both.theirs.micros());
+        report.result("proto.baseline.us", both.theirs.micros());
         report.result("proto.ratio", both.ratio());
         report.result("proto.alone.ratio", alone.ratio());
         report.result("proto.read.ratio", reading.ratio());
         report.result("proto.write.ratio", writing.ratio());
         report.result("proto.garbage.bytes", both.ours.garbage());
-        report.result("proto.floor.garbage.bytes", both.theirs.garbage());
+        report.result("proto.baseline.garbage.bytes", both.theirs.garbage());
     }
 
     private Pair both(String name) {

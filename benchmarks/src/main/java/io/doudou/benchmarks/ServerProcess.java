@@ -60,7 +60,7 @@ final class ServerProcess implements AutoCloseable {
      */
     static ServerProcess start(
             String name, List<String> jvm, Map<String, String> environment, BenchRequest ready) {
-        var jar = name.startsWith("floor") ? jar() : serviceJar();
+        var jar = name.startsWith("baseline") ? jar() : serviceJar();
         var options = new ArrayList<>(JVM);
         options.addAll(jvm);
         return program(name, java(options, program(jar), name), environment, ready);
