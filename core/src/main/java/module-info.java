@@ -1,4 +1,5 @@
 /** The core interfaces and their in-memory implementations, codecs, options and faults. */
+@SuppressWarnings("module") // The modules it exports to are compiled after it.
 module io.doudou.core {
     exports io.doudou.broker;
     exports io.doudou.call;
@@ -18,6 +19,9 @@ module io.doudou.core {
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.transport;
+    exports io.doudou.transport.relay to
+            io.doudou.nats,
+            io.doudou.rabbitmq;
 
     requires com.fasterxml.jackson.core;
     requires static transitive java.net.http;

@@ -56,7 +56,7 @@ public final class NatsTransport implements Transport {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final NatsOptions.Form form;
-    private final BidiStreams streams;
+    private final StreamSubjects streams;
     private final Map<String, NatsArrivals> listening = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -76,7 +76,7 @@ public final class NatsTransport implements Transport {
         this.form = settings.get(NatsOptions.FORM);
         this.ticker = ticker;
         this.random = random;
-        this.streams = new BidiStreams(link, randomAddress(), ticker);
+        this.streams = new StreamSubjects(link, randomAddress(), ticker);
     }
 
     /**
@@ -155,15 +155,15 @@ public final class NatsTransport implements Transport {
     @Override
     public Conversation open(String address, Message opening, Duration limit) {
         requireOpen();
-        var stream = streams.begin("the bidirectional stream with " + address, () -> {});
+        var stream = streams.begin("the bidirectional stream with " + address);
         try {
-            var outgoing = MessageEncoding.write(address, opening, Map.of(OPENS, stream.subject()));
+            var outgoing = MessageEncoding.write(address, opening, Map.of(OPENS, stream.id()));
             var response = request(address, outgoing.build(), limit);
             var peer = MessageEncoding.controlHeader(response, OPENED);
             if (peer.isEmpty()) {
                 throw new Unknown(address + " supports calls only, not streams");
             }
-            stream.setPeer(peer);
+            streams.connect(stream, peer);
             return stream.talk();
         } catch (RuntimeException unopened) {
             stream.closed();

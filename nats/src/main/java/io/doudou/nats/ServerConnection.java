@@ -317,11 +317,6 @@ final class ServerConnection implements AutoCloseable {
         whenBroken.add(action);
     }
 
-    /** Removes an action of {@link #whenBroken}. */
-    void forgetBroken(Runnable action) {
-        whenBroken.remove(action);
-    }
-
     int generation() {
         return generation;
     }

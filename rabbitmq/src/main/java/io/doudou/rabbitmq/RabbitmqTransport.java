@@ -16,6 +16,7 @@ import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Conversation;
 import io.doudou.transport.Transport;
+import io.doudou.transport.relay.BidiStreams;
 
 import java.time.Duration;
 import java.util.List;
@@ -77,16 +78,12 @@ public final class RabbitmqTransport implements Transport {
         this.random = random;
         this.callIdPrefix = Long.toHexString(random.nextLong()) + ".";
         this.workers = new Workers(ticker);
-        this.streams = new BidiStreams(this::connection, workers, ticker);
+        this.streams = new BidiStreams("rabbitmq", "", workers, ticker);
         this.connection =
                 new TransportConnection(
                         server, randomAddress(), new InboxListener(), workers, ticker);
         this.lateNodes =
                 new LateNodes(() -> connection.isRestoredWithin(LateNodes.RETURN_MAX), ticker);
-    }
-
-    private TransportConnection connection() {
-        return connection;
     }
 
     private String randomAddress() {
@@ -195,13 +192,10 @@ public final class RabbitmqTransport implements Transport {
     @Override
     public Conversation open(String address, Message opening, Duration limit) {
         requireOpen();
-        var stream = streams.begin("the bidirectional stream with " + address, () -> {});
+        var stream = streams.begin("the bidirectional stream with " + address);
         try {
-            var opened =
-                    request(TransportMessages.OPEN, address, stream.id(), opening, limit)
-                            .properties();
-            stream.setPeer(
-                    String.valueOf(opened.getReplyTo()), String.valueOf(opened.getMessageId()));
+            var opened = request(TransportMessages.OPEN, address, stream.id(), opening, limit);
+            connection.connectStream(stream, opened.properties());
             return stream.talk();
         } catch (RuntimeException unopened) {
             stream.closed();
@@ -244,7 +238,8 @@ public final class RabbitmqTransport implements Transport {
         @Override
         public void arrived(BasicProperties properties, byte[] body) {
             if (isFrame(properties)) {
-                streams.arrived(properties, body);
+                var id = String.valueOf(properties.getCorrelationId());
+                streams.deliver(id, () -> TransportMessages.frame(properties, body));
                 return;
             }
             var call = waiting.get(String.valueOf(properties.getCorrelationId()));
@@ -266,7 +261,8 @@ public final class RabbitmqTransport implements Transport {
         @Override
         public void returned(BasicProperties properties) {
             if (isFrame(properties)) {
-                streams.lost(properties, "the other side of the stream is gone");
+                var id = String.valueOf(properties.getMessageId());
+                streams.fail(id, "the other side of the stream is gone");
                 return;
             }
             var call = waiting.get(String.valueOf(properties.getCorrelationId()));
@@ -285,7 +281,8 @@ public final class RabbitmqTransport implements Transport {
         @Override
         public void unsent(BasicProperties properties, ServiceException cause) {
             if (isFrame(properties)) {
-                streams.lost(properties, String.valueOf(cause.getMessage()));
+                var id = String.valueOf(properties.getMessageId());
+                streams.fail(id, String.valueOf(cause.getMessage()));
                 return;
             }
             var call = waiting.get(String.valueOf(properties.getCorrelationId()));
@@ -296,8 +293,9 @@ public final class RabbitmqTransport implements Transport {
 
         @Override
         public void broken() {
-            fail(new Unknown("the connection to RabbitMQ broke off"));
-            streams.broken();
+            var reason = "the connection to RabbitMQ broke off";
+            fail(new Unknown(reason));
+            streams.failAll(reason);
         }
     }
 }

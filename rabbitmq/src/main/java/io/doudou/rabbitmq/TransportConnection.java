@@ -12,6 +12,8 @@ import io.doudou.fault.Unreachable;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.transport.Said;
+import io.doudou.transport.relay.BidiStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -192,6 +194,21 @@ final class TransportConnection implements AutoCloseable {
                 && channel != null
                 && connections > 1
                 && ticker.nanos() - openedNanos < maxDuration.toNanos();
+    }
+
+    /** Connects a stream to the sender of {@code peer}, the message that opened or accepted it. */
+    void connectStream(BidiStream stream, BasicProperties peer) {
+        var peerInbox = String.valueOf(peer.getReplyTo());
+        var peerId = String.valueOf(peer.getMessageId());
+        stream.connect(frame -> sendFrame(peerInbox, peerId, stream.id(), frame));
+    }
+
+    private void sendFrame(String to, String id, String ownId, Said frame) {
+        await(Duration.ZERO);
+        var message = TransportMessages.message(frame);
+        var type = TransportMessages.type(frame);
+        var properties = TransportMessages.properties(type, id, ownId, inbox, message);
+        send(new Outgoing(to, properties, message.body()));
     }
 
     /** Queues a message for sending; does not block. */
