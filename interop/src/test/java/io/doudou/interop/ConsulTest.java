@@ -169,14 +169,6 @@ class ConsulTest {
     }
 
     private static void eventually(Supplier<Boolean> holds) {
-        Eventually.eventually(Program.TIMEOUT, () -> isTrue(holds));
-    }
-
-    private static boolean isTrue(Supplier<Boolean> holds) {
-        try {
-            return holds.get();
-        } catch (ServiceException unreachable) {
-            return false;
-        }
+        Eventually.eventually(Program.TIMEOUT, Eventually.despiteOutages(holds::get));
     }
 }

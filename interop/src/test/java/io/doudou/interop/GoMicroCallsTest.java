@@ -18,9 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
@@ -53,10 +51,8 @@ class GoMicroCallsTest {
     }
 
     /** A program of go-micro that calls a Java service. */
-    private Program callerOf(Routes service, GoMicro release, String... more) {
-        var arguments = new ArrayList<>(List.of("-address", programs.serving(service)));
-        arguments.addAll(List.of(more));
-        return programs.go(release, "call", arguments.toArray(String[]::new)).ready();
+    private Program callerOf(Routes service, GoMicro release) {
+        return programs.go(release, "call", "-address", programs.serving(service)).ready();
     }
 
     private ServiceClient clientOf(Program... greeters) {
@@ -97,7 +93,7 @@ class GoMicroCallsTest {
     @ParameterizedTest
     @EnumSource
     void aHandlerThatTakesTooLongIsATimeoutForAProgramOfGoMicro(GoMicro release) {
-        var caller = callerOf(greeter(), release, "-timeout", "300ms");
+        var caller = callerOf(greeter(), release);
         caller.send("Greeter.Wait John");
         caller.expect("error\t(408|504|500)\t.*");
         caller.send("Greeter.Hello John");

@@ -109,20 +109,23 @@ class GoMicroStreamsTest {
     @ParameterizedTest
     @EnumSource
     void aJavaServiceNoticesThatItsCallerWasKilled(GoMicro release) throws Exception {
+        var begun = new CountDownLatch(1);
         var left = new CountDownLatch(1);
         var routes =
                 Routes.of("greeter", GoMicroStreamsTest.class)
                         .route(
                                 Procedures.clientStream(
-                                        "Greeter.Chat", request -> await(request, left)));
+                                        "Greeter.Chat", request -> await(request, begun, left)));
         var caller = programs.go(release, "stream", "-address", programs.serving(routes)).ready();
         caller.send("chat a");
+        begun.await();
         caller.expectNone("(answer|error)\t.*", Duration.ofMillis(500));
         caller.kill();
         left.await();
     }
 
-    private static Response await(Request request, CountDownLatch left) {
+    private static Response await(Request request, CountDownLatch begun, CountDownLatch left) {
+        begun.countDown();
         try (var names = Input.of(request).items("names", TEXTS)) {
             while (names.next() != null) {
                 // Sends no response, so that the caller waits.

@@ -1,6 +1,7 @@
 package io.doudou.interop;
 
 import static io.doudou.codec.JsonCodec.TEXTS;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,6 +58,7 @@ class GrpcCallsTest {
 
     @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
+    private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
 
     private Routes greeter() {
@@ -89,6 +91,7 @@ class GrpcCallsTest {
     }
 
     private Response await(Request request) throws InterruptedException {
+        begun.countDown();
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException stopped) {
@@ -157,8 +160,13 @@ class GrpcCallsTest {
     @Test
     void aCallThatTakesTooLongEndsAtTheDeadlineOfItsCaller() throws InterruptedException {
         var caller = caller("-timeout", "300ms");
-        caller.send("Wait John");
-        caller.expect("error\tDeadlineExceeded\t.*");
+        // On a busy machine the deadline may pass before the handler begins.
+        eventually(
+                () -> {
+                    caller.send("Wait John");
+                    caller.expect("error\tDeadlineExceeded\t.*");
+                    return begun.getCount() == 0;
+                });
         interrupted.await();
     }
 
@@ -335,11 +343,17 @@ class GrpcCallsTest {
     void aGrpcGoServiceReceivesTheDeadlineOfAJavaClient() {
         var greeter = programs.grpc("serve");
         var client = clientOf(greeter);
-        var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-        // Either side may notice the deadline first; the service then responds with a fault.
-        assertThatThrownBy(() -> scope.call(() -> hello(client, "wait")))
-                .isInstanceOfAny(Cancelled.class, Fault.class);
-        greeter.expect("over");
+        assertThat(hello(client, "John")).isEqualTo("Hello John");
+
+        // On a busy machine the deadline may pass before the handler begins.
+        eventually(
+                () -> {
+                    var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
+                    // Either side may notice the deadline first; the service then sends a fault.
+                    assertThatThrownBy(() -> scope.call(() -> hello(client, "wait")))
+                            .isInstanceOfAny(Cancelled.class, Fault.class);
+                    return greeter.awaitLine("over", Duration.ofSeconds(1));
+                });
         assertThat(hello(client, "John")).isEqualTo("Hello John");
     }
 

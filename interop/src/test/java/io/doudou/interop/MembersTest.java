@@ -102,7 +102,9 @@ class MembersTest {
     @ParameterizedTest
     @EnumSource
     void aNodeInJavaComesBackUnderItsNameWhereverItIs(GoLibrary library) {
-        var go = peers.go(library, "go");
+        // A JVM may start more slowly than the profile lan finds a member dead.
+        var profile = library == GoLibrary.DOUDOU ? "doudou" : "wan";
+        var go = peers.go(library, "go", "-profile", profile);
         var seed = new String[] {"GDD_MEM_SEED", go.address()};
         var address = peers.address();
         var before = peers.javaProcessAt(address, "java", seed);

@@ -1,13 +1,13 @@
 package io.doudou.interop;
 
 import static io.doudou.codec.JsonCodec.TEXTS;
+import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Fault;
-import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.http.ServiceClient;
 
@@ -49,15 +49,7 @@ class NatsStreamsTest {
 
     /** Waits until the service can be called, which may take a moment after its server is back. */
     private void awaitCallable() {
-        eventually(Program.TIMEOUT, this::isCallable);
-    }
-
-    private boolean isCallable() {
-        try {
-            return counted(1).equals(List.of("1"));
-        } catch (ServiceException notYet) {
-            return false;
-        }
+        eventually(Program.TIMEOUT, despiteOutages(() -> counted(1).equals(List.of("1"))));
     }
 
     private List<String> counted(int to) {

@@ -37,10 +37,9 @@ class NatsTest {
     void aProgramOfGoMicroFindsAJavaServiceAndCallsIt(GoMicro release) {
         java("serve");
         var lookup = go(release, "lookup").ready();
-        lookup.send("lookup greeter");
+        lookup.repeatUntil("lookup greeter", "(nodes|failed)\t.*", "nodes\t[1-9]");
         lookup.expect("node\tgreeter-.*\"protocol\":\"mucp\".*");
-        lookup.send("list");
-        lookup.expect("services\t(.*\t)?greeter");
+        lookup.repeatUntil("list", "(services|failed).*", "services\t(.*\t)?greeter");
 
         var caller = go(release, "call").ready();
         caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
@@ -94,8 +93,7 @@ class NatsTest {
                 .start();
         var caller = go(GoMicro.MICRO5, "parcels", "-pair", "nats").ready();
 
-        caller.send("card 4711 1200");
-        caller.expect("ticket\t1200");
+        caller.repeatUntil("card 4711 1200", "(ticket|error)\t.*", "ticket\t1200");
         caller.send("get 1200");
         caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0\t0");
         caller.send("publish 7");

@@ -160,6 +160,11 @@ final class Peer implements AutoCloseable {
         program.send(command);
     }
 
+    /** Pings until the other responds, because on a busy machine one ping may time out. */
+    void awaitPing(Peer other) {
+        program.repeatUntil("ping " + other.name(), "pinged\t.*", "pinged\ttrue");
+    }
+
     /** Leaves the cluster; the process keeps running. */
     void leave() {
         send("leave");

@@ -140,7 +140,6 @@ class SecrecyTest {
         var word = "word" + System.nanoTime();
         java.send("meta " + word);
         go.expect("update\t.*\t" + word);
-        java.send("ping " + go.name());
-        java.expect("pinged\ttrue");
+        java.awaitPing(go);
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The resource use of two processes that call each other must not grow over time. */
 @Isolated
@@ -33,13 +34,29 @@ class SteadyServiceTest {
         var address = URI.create(TestPrograms.addressOf(service));
         var node = protocol + "://127.0.0.1:" + address.getPort();
         var client = programs.application(Map.of("GREETER", node)).client("greeter");
+        // A stall makes the pool open all its connections, so one happens before the first count.
+        service.signal("STOP");
+        callSteadily(
+                client,
+                calls -> {
+                    calls.awaitCalls(PER_SECOND / 2);
+                    service.signal("CONT");
+                    calls.awaitCalls(WARM_UP_CALLS - PER_SECOND / 2);
+                });
+        var here = Footprint.now();
+        var there = footprint(service);
+
+        var count = Math.toIntExact(Lane.quietPeriod().toSeconds()) * PER_SECOND;
+        callSteadily(client, calls -> calls.awaitCalls(count));
+
+        Footprint.now().assertNotMoreThan(here);
+        footprint(service).assertNotMoreThan(there);
+    }
+
+    /** Returns when all calls have ended, because those that wait after a stall take memory. */
+    private static void callSteadily(ServiceClient client, Consumer<SteadyCalls> meanwhile) {
         try (var calls = new SteadyCalls(repeatable -> hello(client), PER_SECOND)) {
-            calls.awaitCalls(WARM_UP_CALLS);
-            var here = Footprint.now();
-            var there = footprint(service);
-            calls.awaitCalls(Math.toIntExact(Lane.quietPeriod().toSeconds()) * PER_SECOND);
-            Footprint.now().assertNotMoreThan(here);
-            footprint(service).assertNotMoreThan(there);
+            meanwhile.accept(calls);
             calls.finish();
             assertThat(calls.failed()).isEmpty();
             assertThat(calls.unknown()).isEmpty();

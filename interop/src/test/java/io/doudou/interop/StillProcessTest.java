@@ -37,8 +37,7 @@ class StillProcessTest {
 
         var other = peers.java("other", "GDD_MEM_SEED", suspended.address());
         TestPeers.awaitConverged(suspended, other);
-        other.send("ping still");
-        other.expect("pinged\ttrue");
+        other.awaitPing(suspended);
     }
 
     @Test
@@ -48,9 +47,10 @@ class StillProcessTest {
         var suspended = peers.javaProcess("still", "GDD_MEM_SEED", go.address());
         TestPeers.awaitConverged(go, java, suspended);
 
-        suspended.program().signal("STOP");
-        java.program().expectNone(GONE, Duration.ofSeconds(3));
-        suspended.program().signal("CONT");
+        // One shell sends both signals: starting a second process would lengthen the pause.
+        var pause = "kill -STOP $0 && sleep 3 && kill -CONT $0";
+        var command = List.of("sh", "-c", pause, "" + suspended.program().pid());
+        assertThat(CommandResult.of(command).failure()).isEmpty();
 
         java.program().expectNone(GONE, Duration.ofSeconds(5));
         assertThat(go.program().matchingLines(GONE)).isEmpty();
@@ -70,8 +70,7 @@ class StillProcessTest {
 
         suspended.program().signal("STOP");
         var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        java.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
-        go.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
+        TestPeers.awaitConverged(java, go);
         var left = Duration.ofNanos(until - System.nanoTime());
         java.program().expectNone("nothing to tell", left);
         suspended.program().signal("CONT");
