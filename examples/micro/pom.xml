@@ -26,6 +26,11 @@
       <artifactId>doudou</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -33,10 +33,14 @@ class ChatTest {
     void aBrowserAndAJavaProgramTalkInOneChannel(@TempDir Path folder) throws Exception {
         try (var browser = Browser.open(folder)) {
             browser.open(app.address() + "/");
-            browser.await("!!document.querySelector('#enter')");
+            browser.await("!!document.querySelector('#enter')?.onsubmit");
             browser.eval("document.querySelector('[name=name]').value = 'Ann'");
             browser.click("#enter button");
             browser.await("!document.querySelector('#say').hidden");
+            // Ann is in the channel when her own message comes back.
+            browser.eval("document.querySelector('[name=text]').value = 'hello <b>Bob</b>'");
+            browser.click("#say button");
+            browser.await("document.body.innerText.includes('Ann: hello <b>Bob</b>')");
 
             // region: java
             Chat chat = ChatClient.of(app.client("chat"));
@@ -45,9 +49,6 @@ class ChatTest {
             }
             // endregion
             browser.await("document.body.innerText.includes('Bob: hi')");
-            browser.eval("document.querySelector('[name=text]').value = 'hello <b>Bob</b>'");
-            browser.click("#say button");
-            browser.await("document.body.innerText.includes('Ann: hello <b>Bob</b>')");
             assertThat(browser.problems()).isEmpty();
         }
     }

@@ -3,12 +3,9 @@ package micro;
 import io.doudou.app.Application;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,7 +22,7 @@ public final class Cluster implements AutoCloseable {
 
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(10);
 
-    private final int seed = freePort();
+    private final int seed = FreePort.find();
     private final Deque<Application> members = new ArrayDeque<>();
 
     /** One more application, not started. */
@@ -65,13 +62,5 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         members.forEach(Application::close);
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 }

@@ -85,7 +85,8 @@ class ShopTest {
                 var caller = application(member("caller", 0, port))) {
             var orderService = OrderServiceClient.of(caller.client("ordersvc"));
             awaitDiscovery(() -> orderService.deleteOrder(UUID.randomUUID()));
-            awaitDiscovery(() -> orderService.placeOrder(List.of(), -1));
+            var lines = List.of(new Line("tea", 1, BigDecimal.ONE));
+            awaitDiscovery(() -> orderService.placeOrder(lines, -1));
             check(UserServiceClient.of(caller.client("usersvc")), orderService);
             assertThat(orders.stop()).isZero();
             assertThat(users.stop()).isZero();

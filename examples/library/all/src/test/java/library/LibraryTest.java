@@ -1,5 +1,7 @@
 package library;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
@@ -85,12 +87,15 @@ class LibraryTest {
                             + "document.querySelector('[name=email]').value = 'ada@example.org'");
             browser.click("#login button");
             browser.await("document.body.innerText.includes('Your loans')");
-            browser.click("#books li:first-child button");
-            browser.await("document.querySelectorAll('#loans li').length === 1");
-            browser.await("document.body.innerText.includes('1 of 2 here')");
             browser.eval("document.querySelector('#search input').value = 'austen'");
             browser.click("#search button");
             browser.await("document.querySelectorAll('#books li').length === 1");
+            browser.click("#books li:first-child button");
+            browser.await("document.querySelectorAll('#loans li').length === 1");
+            // The catalog learns of the loan by an event.
+            eventually(() -> catalog.getBook(emma.id()).onLoan() == 1);
+            browser.click("#search button");
+            browser.await("document.body.innerText.includes('1 of 2 here')");
             assertThat(browser.text()).contains("Emma", "Jane Austen", "until");
             browser.screenshot(Path.of("target/pages/library.png"));
             browser.click("#loans button");
