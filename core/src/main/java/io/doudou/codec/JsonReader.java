@@ -1,5 +1,6 @@
 package io.doudou.codec;
 
+import io.doudou.codec.JsonTextReader.Origin;
 import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
@@ -55,13 +56,14 @@ public abstract class JsonReader {
      */
     public static <T extends @Nullable Object> T read(
             byte[] json, String name, JsonCodec<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec::read, problems, true, CoercionMode.of(codec));
+        return JsonTextReader.read(
+                json, name, codec::read, problems, Origin.REQUEST, CoercionMode.of(codec));
     }
 
     /** Reads a whole document with only the reading half of a codec. */
     public static <T extends @Nullable Object> T read(
             byte[] json, String name, JsonCodec.Read<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec, problems, true, CoercionMode.EXACT);
+        return JsonTextReader.read(json, name, codec, problems, Origin.REQUEST, CoercionMode.EXACT);
     }
 
     /**
@@ -71,7 +73,8 @@ public abstract class JsonReader {
      */
     public static <T extends @Nullable Object> T readTexts(
             byte[] json, String name, JsonCodec<T> codec, Problems problems) {
-        return JsonTextReader.read(json, name, codec::read, problems, true, CoercionMode.TEXTS);
+        return JsonTextReader.read(
+                json, name, codec::read, problems, Origin.REQUEST, CoercionMode.TEXTS);
     }
 
     /**
@@ -83,7 +86,17 @@ public abstract class JsonReader {
     public static <T extends @Nullable Object> T readAnswer(
             byte[] json, JsonCodec<T> codec, Problems problems) {
         return JsonTextReader.read(
-                json, "answer", codec::read, problems, false, CoercionMode.of(codec));
+                json, "answer", codec::read, problems, Origin.RESPONSE, CoercionMode.of(codec));
+    }
+
+    /**
+     * Reads a stored value: like {@link #read}, but without the constraints of {@link #check},
+     * which may have held only when it was stored.
+     */
+    public static <T extends @Nullable Object> T readStored(
+            byte[] json, String name, JsonCodec<T> codec, Problems problems) {
+        return JsonTextReader.read(
+                json, name, codec::read, problems, Origin.STORAGE, CoercionMode.of(codec));
     }
 
     /** Consumes a {@code null} if one is next; in a form or XML also a blank or missing value. */

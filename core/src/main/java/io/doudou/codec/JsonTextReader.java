@@ -19,13 +19,20 @@ import java.util.Set;
 /** Reads JSON from Jackson's tokens. */
 final class JsonTextReader extends JsonReader {
 
+    /** The origin of a document, which decides how strictly it is read. */
+    enum Origin {
+        /** Constraints are checked, and unknown enum constants are refused. */
+        REQUEST,
+        /** Unknown enum constants are refused. */
+        STORAGE,
+        /** Unknown enum constants are left out. */
+        RESPONSE
+    }
+
     private final Tokens tokens;
     private final String name;
     private final Problems problems;
-
-    /** Whether constraints are checked: false for responses. */
-    private final boolean checksConstraints;
-
+    private final Origin origin;
     private final CoercionMode values;
     private final boolean tolerant;
 
@@ -65,14 +72,14 @@ final class JsonTextReader extends JsonReader {
             Tokens tokens,
             String name,
             Problems problems,
-            boolean checksConstraints,
+            Origin origin,
             CoercionMode values,
             RereadBudget rereadBudget) {
         this.rereadBudget = rereadBudget;
         this.tokens = tokens;
         this.name = name;
         this.problems = problems;
-        this.checksConstraints = checksConstraints;
+        this.origin = origin;
         this.values = values;
         this.tolerant = values == CoercionMode.TOLERANT;
     }
@@ -83,14 +90,12 @@ final class JsonTextReader extends JsonReader {
             String name,
             JsonCodec.Read<T> codec,
             Problems problems,
-            boolean checksConstraints,
+            Origin origin,
             CoercionMode values) {
         try (var tokens = Tokens.of(json)) {
             tokens.next();
             var rereadBudget = new RereadBudget(json.length);
-            var reader =
-                    new JsonTextReader(
-                            tokens, name, problems, checksConstraints, values, rereadBudget);
+            var reader = new JsonTextReader(tokens, name, problems, origin, values, rereadBudget);
             var value = codec.read(reader);
             if (!tokens.ends()) {
                 throw new NotJson("must be one JSON value, but has trailing data");
@@ -242,7 +247,7 @@ final class JsonTextReader extends JsonReader {
         try {
             return scalar.parse(tokens.text());
         } catch (IllegalArgumentException refused) {
-            if (!checksConstraints && scalar.isEnum()) {
+            if (origin == Origin.RESPONSE && scalar.isEnum()) {
                 isUnknownConstant = true;
                 unknown++;
                 return placeholder();
@@ -340,7 +345,7 @@ final class JsonTextReader extends JsonReader {
     private JsonTextReader readPart(byte[] json, String path, Problems found) {
         var part = Tokens.of(json);
         part.next();
-        return new JsonTextReader(part, path, found, checksConstraints, values, rereadBudget);
+        return new JsonTextReader(part, path, found, origin, values, rereadBudget);
     }
 
     @Override
@@ -402,9 +407,7 @@ final class JsonTextReader extends JsonReader {
             var found = new Problems();
             try (var part = Tokens.of(json)) {
                 part.next();
-                var reader =
-                        new JsonTextReader(
-                                part, path, found, checksConstraints, values, rereadBudget);
+                var reader = new JsonTextReader(part, path, found, origin, values, rereadBudget);
                 var value = alternative.read(reader);
                 if (found.count() > 0) {
                     var first = found.list().getFirst();
@@ -499,7 +502,7 @@ final class JsonTextReader extends JsonReader {
 
     @Override
     public void check(boolean holds, String rule) {
-        if (!holds && checksConstraints && problems.count() == before) {
+        if (!holds && checksConstraints() && problems.count() == before) {
             problem(rule);
             // The next check of the same value counts, too.
             before = problems.count();
@@ -531,9 +534,8 @@ final class JsonTextReader extends JsonReader {
         before = problemCount;
     }
 
-    /** False for responses. */
     boolean checksConstraints() {
-        return checksConstraints;
+        return origin == Origin.REQUEST;
     }
 
     boolean isTolerant() {
@@ -551,7 +553,7 @@ final class JsonTextReader extends JsonReader {
 
     /** Reports a forbidden unknown member, except in responses: a newer service may send more. */
     void unknownMember() {
-        if (checksConstraints) {
+        if (checksConstraints()) {
             problem("is not known");
         }
     }

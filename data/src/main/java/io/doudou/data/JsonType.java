@@ -14,17 +14,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.SequencedSet;
-import java.util.Set;
 
 /** Stores records, lists and maps as JSON: in the database's JSON type, or else as text. */
 final class JsonType<T> extends ColumnType<T> {
-
-    /** How the problem with an unknown enum constant begins. */
-    private static final String UNKNOWN_CONSTANT = "must be one of ";
 
     private static final String DOCUMENT = "the document";
 
@@ -52,75 +44,23 @@ final class JsonType<T> extends ColumnType<T> {
 
     /**
      * A stored value may violate the constraints of requests: a {@code @Future} date may now be in
-     * the past. So an invalid document is read again with {@code readAnswer}, which ignores
-     * constraints. An unknown enum constant still throws, because that read would drop it.
+     * the past. They apply to the first attempt, because they help to tell which record an object
+     * without a discriminator is.
      */
     T read(byte[] json) throws SQLException {
         var problems = new Problems();
         var value = JsonReader.read(json, DOCUMENT, codec, problems);
-        if (problems.count() == 0) {
-            return value;
+        if (problems.count() > 0) {
+            problems = new Problems();
+            value = JsonReader.readStored(json, DOCUMENT, codec, problems);
         }
-        for (var problem : problems.list()) {
-            if (problem.detail().startsWith(UNKNOWN_CONSTANT)) {
-                throw invalid(problem.name(), problem.detail());
-            }
-        }
-        var unchecked = readUnchecked(json);
-        if (problems.count() > Problems.PROBLEMS_MAX) {
-            requireWhole(json, unchecked);
-        }
-        return unchecked;
-    }
-
-    private T readUnchecked(byte[] json) throws SQLException {
-        var problems = new Problems();
-        var value = JsonReader.readAnswer(json, codec, problems);
         if (problems.count() > 0) {
             var first = problems.list().getFirst();
-            throw invalid(first.name().replaceFirst("^answer", DOCUMENT), first.detail());
+            throw new SQLException(
+                    "the column holds JSON that is not a valid %s: %s %s"
+                            .formatted(type.getSimpleName(), first.name(), first.detail()));
         }
         return value;
-    }
-
-    /**
-     * Finds an unknown constant among the problems that were only counted: its string is missing
-     * when the value is written again.
-     */
-    private void requireWhole(byte[] json, T value) throws SQLException {
-        var lost = strings(json);
-        try {
-            lost.removeAll(strings(JsonWriter.write(codec, value)));
-        } catch (NullPointerException requiredConstantIsNull) {
-            throw invalid(DOCUMENT, "has an unknown enum constant");
-        }
-        if (!lost.isEmpty()) {
-            throw invalid(lost.getFirst().getKey(), "is an unknown enum constant or member");
-        }
-    }
-
-    /** The string values of a document, each with its path. */
-    private static SequencedSet<Map.Entry<String, String>> strings(byte[] json) {
-        var found = new LinkedHashSet<Map.Entry<String, String>>();
-        collect(DOCUMENT, JsonReader.read(json, DOCUMENT, JsonReader::any, new Problems()), found);
-        return found;
-    }
-
-    private static void collect(
-            String path, @Nullable Object json, Set<Map.Entry<String, String>> found) {
-        switch (json) {
-            case Map<?, ?> map ->
-                    map.forEach((key, each) -> collect(path + "." + key, each, found));
-            case List<?> list -> list.forEach(each -> collect(path + "[]", each, found));
-            case String string -> found.add(Map.entry(path, string));
-            case null, default -> {}
-        }
-    }
-
-    private SQLException invalid(String path, String detail) {
-        return new SQLException(
-                "the column holds JSON that is not a valid %s: %s %s"
-                        .formatted(type.getSimpleName(), path, detail));
     }
 
     @Override

@@ -16,7 +16,8 @@ import java.util.List;
 /** A JSON column is read whole, or fails with the cause; a violated constraint is no cause. */
 class JsonTypeTest {
 
-    private static final String VIOLATION = "{\"kilos\": 7, \"genres\": [\"CRIME\"]}";
+    private static final String VIOLATION =
+            "{\"kilos\": 7, \"removed\": \"x\", \"genres\": [\"CRIME\"]}";
 
     private final JsonType<List<Parcel.Content>> type =
             new JsonType<>(
@@ -42,23 +43,7 @@ class JsonTypeTest {
     void anUnknownConstantFailsAfterAnyNumberOfViolations() {
         var unknown = "{\"kilos\": 5, \"genres\": [\"CRIME\", \"ODE\"]}";
         assertThatThrownBy(() -> readAfter(Problems.PROBLEMS_MAX, unknown))
-                .hasMessageContaining("the document[].genres[] is an unknown enum constant");
-    }
-
-    @Test
-    void anUnknownConstantIsNeverReadAsNull() {
-        JsonCodec<Book.Genre> codec =
-                JsonCodec.of(
-                        in -> {
-                            for (int i = 0; i < Problems.PROBLEMS_MAX; i++) {
-                                in.check(false, "must be in stock");
-                            }
-                            return in.scalar(ParcelJson.GENRE_SCALAR);
-                        },
-                        (out, genre) -> out.scalar(ParcelJson.GENRE_SCALAR, genre));
-        var genre = new JsonType<>(Book.Genre.class, codec);
-        assertThatThrownBy(() -> genre.read("\"ODE\"".getBytes(UTF_8)))
-                .hasMessageEndingWith("the document has an unknown enum constant");
+                .hasMessageContaining("the document[64].genres[1] must be one of");
     }
 
     private List<Parcel.Content> readAfter(int violations, String last) throws SQLException {
