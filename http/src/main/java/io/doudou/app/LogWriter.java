@@ -57,12 +57,10 @@ final class LogWriter extends Handler {
      */
     private static final Duration BATCH_DELAY = Duration.ofMillis(2);
 
-    /** How long {@link #flush} waits for a stalled output. */
-    private static final Duration FLUSH_MAX = Duration.ofSeconds(1);
-
     private final Function<LogLine, String> format;
     private final Charset charset;
     private final OutputStream target;
+    private final Duration flushMax;
     private final Ticker ticker;
     private final Thread writer;
 
@@ -80,13 +78,19 @@ final class LogWriter extends Handler {
      * Starts the writer thread.
      *
      * @param target not closed
+     * @param flushMax how long {@link #flush} waits for a stalled output
      */
     LogWriter(
-            Function<LogLine, String> format, Charset charset, OutputStream target, Ticker ticker) {
+            Function<LogLine, String> format,
+            Charset charset,
+            OutputStream target,
+            Duration flushMax,
+            Ticker ticker) {
         this.format = format;
         this.ticker = ticker;
         this.charset = charset;
         this.target = target;
+        this.flushMax = flushMax;
         this.writer = Thread.ofPlatform().daemon().name("doudou-log").start(this::work);
     }
 
@@ -116,7 +120,7 @@ final class LogWriter extends Handler {
         var mark = new FlushMarker(new CountDownLatch(1));
         add(mark);
         try {
-            isStalled = !mark.reached().await(FLUSH_MAX.toNanos(), TimeUnit.NANOSECONDS);
+            isStalled = !mark.reached().await(flushMax.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

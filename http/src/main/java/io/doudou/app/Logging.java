@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,9 @@ record Logging(
     private static final String CONFIG_FILE_PROPERTY = "java.util.logging.config.file";
 
     private static final String FILE = "app.log";
+
+    /** How long a flush waits for a stalled output. */
+    private static final Duration FLUSH_MAX = Duration.ofSeconds(1);
 
     /**
      * Libraries that log their internals at level info. Strong references, because a
@@ -102,13 +106,15 @@ record Logging(
         if (settings.has(ApplicationOptions.LOG_PATH)) {
             // The file has its own thread, so a stalled standard output does not block it.
             var file = file(Path.of(settings.get(ApplicationOptions.LOG_PATH)));
-            writers.add(new LogWriter(formatter(format, false), charset, file, Ticker.system()));
+            writers.add(
+                    new LogWriter(
+                            formatter(format, false), charset, file, FLUSH_MAX, Ticker.system()));
         }
         return writers;
     }
 
     private static LogWriter output(Function<LogLine, String> format, Charset charset) {
-        return new LogWriter(format, charset, new StandardOutput(), Ticker.system());
+        return new LogWriter(format, charset, new StandardOutput(), FLUSH_MAX, Ticker.system());
     }
 
     private static Function<LogLine, String> formatter(LogFormat format, boolean coloured) {

@@ -33,6 +33,9 @@ import java.util.logging.LogRecord;
 class LogWriterTest {
 
     private static final Instant TIME = Instant.parse("2026-11-22T09:30:00.5Z");
+    private static final Function<LogLine, String> TEXT = line -> line.text(ZoneOffset.UTC, false);
+    private static final Duration SHORT_FLUSH = Duration.ofSeconds(1);
+    private static final Duration LONG_FLUSH = Duration.ofMinutes(1);
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -41,11 +44,12 @@ class LogWriterTest {
     }
 
     private static LogWriter writer(OutputStream target) {
-        return new LogWriter(
-                line -> line.text(ZoneOffset.UTC, false),
-                StandardCharsets.UTF_8,
-                target,
-                Ticker.system());
+        return writer(TEXT, target, LONG_FLUSH);
+    }
+
+    private static LogWriter writer(
+            Function<LogLine, String> format, OutputStream target, Duration flushMax) {
+        return new LogWriter(format, StandardCharsets.UTF_8, target, flushMax, Ticker.system());
     }
 
     private static LogRecord event(Level level, String message, Object... parameters) {
@@ -129,7 +133,7 @@ class LogWriterTest {
 
     @Test
     void accessLinesInJsonHaveEachValueByItsName() {
-        var writer = new LogWriter(LogLine::json, StandardCharsets.UTF_8, out, Ticker.system());
+        var writer = writer(LogLine::json, out, LONG_FLUSH);
         var access = new AccessLine("10.0.0.7", "GET", "/a?b=\"c\"", 200, 12, 1_250_000);
         writer.publish(event(Level.INFO, "10.0.0.7\tGET", access));
         writer.flush();
@@ -142,7 +146,7 @@ class LogWriterTest {
 
     @Test
     void namedValuesAreFieldsInJsonAndAfterTheMessageInText() {
-        var json = new LogWriter(LogLine::json, StandardCharsets.UTF_8, out, Ticker.system());
+        var json = writer(LogLine::json, out, LONG_FLUSH);
         Object[] fields = {Map.entry("order", 7), Map.entry("by", "Ada"), Map.entry("level", 2.5)};
         json.publish(event(Level.INFO, "sold", fields));
         json.flush();
@@ -222,7 +226,7 @@ class LogWriterTest {
     @Test
     void aStalledOutputBlocksNoCallerAndDroppedLinesAreCounted() throws Exception {
         var target = new Gate();
-        var writer = writer(target);
+        var writer = writer(TEXT, target, SHORT_FLUSH);
         writer.publish(event(Level.INFO, "first"));
         target.entered.await();
         for (int i = 0; i < LogWriter.LINES_WAITING_MAX + 5; i++) {
@@ -235,17 +239,19 @@ class LogWriterTest {
         assertThat(written()).isEmpty();
 
         target.open.countDown();
-        target.drained.await();
+        writer.print("drained");
+        Eventually.eventually(() -> written().endsWith("drained"));
+        writer.print(" and flushed");
         writer.flush();
         assertThat(written().lines().filter(line -> line.endsWith("important")))
                 .hasSize(LogWriter.WARNINGS_WAITING_MAX);
-        assertThat(written()).contains(LogWriter.DROPPED_MESSAGE + 7);
+        assertThat(written()).contains(LogWriter.DROPPED_MESSAGE + 7).endsWith("flushed");
     }
 
     @Test
     void aLibraryGetsTheCountOfDroppedLinesWithoutAFlush() throws InterruptedException {
         var library = new Library();
-        var writer = new LogWriter(library, StandardCharsets.UTF_8, out, Ticker.system());
+        var writer = writer(library, out, SHORT_FLUSH);
         writer.publish(event(Level.INFO, "first"));
         assertThat(library.messages.take()).isEqualTo("first");
         for (int i = 0; i < LogWriter.LINES_WAITING_MAX + 5; i++) {
@@ -260,7 +266,7 @@ class LogWriterTest {
     @Test
     void aFlushWaitsAgainForALibraryThatWasStalled() throws InterruptedException {
         var library = new Library();
-        var writer = new LogWriter(library, StandardCharsets.UTF_8, out, Ticker.system());
+        var writer = writer(library, out, SHORT_FLUSH);
         writer.publish(event(Level.INFO, "stalled"));
         writer.flush();
         library.permits.release(Integer.MAX_VALUE);
@@ -298,7 +304,6 @@ class LogWriterTest {
     private final class Gate extends WholeWrites {
         private final CountDownLatch entered = new CountDownLatch(1);
         private final CountDownLatch open = new CountDownLatch(1);
-        private final CountDownLatch drained = new CountDownLatch(1);
 
         @Override
         public void write(byte[] bytes) throws IOException {
@@ -309,9 +314,6 @@ class LogWriterTest {
                 throw new IOException(interrupted);
             }
             out.writeBytes(bytes);
-            if (new String(bytes, StandardCharsets.UTF_8).contains(LogWriter.DROPPED_MESSAGE)) {
-                drained.countDown();
-            }
         }
     }
 
