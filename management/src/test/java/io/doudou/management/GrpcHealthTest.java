@@ -1,6 +1,7 @@
 package io.doudou.management;
 
 import static io.doudou.codec.JsonCodec.TEXTS;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,6 +63,8 @@ class GrpcHealthTest {
                                         "GRPC_HEALTH_V1",
                                         server.address().replaceFirst("http", "grpc")))) {
             var client = caller.client("grpc.health.v1");
+            // The status is NOT_SERVING while the first run of a check is late.
+            eventually(() -> client.json(call("Check"), TEXTS).containsValue("SERVING"));
             try (var changes = client.items(call("Watch"), TEXTS)) {
                 assertThat(changes.next()).isEqualTo(Map.of("status", "SERVING"));
                 works.set(false);

@@ -104,6 +104,7 @@ class HealthTest {
                         .within(SHORT);
         try (var application = application().check(check).start()) {
             assertThat(get(application, "/health").body()).contains("it took longer than 50 ms");
+            eventually(() -> starts.get() > 0);
             for (int i = 0; i < 5; i++) {
                 assertThat(get(application, "/health").statusCode()).isEqualTo(503);
             }
