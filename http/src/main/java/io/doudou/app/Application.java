@@ -95,13 +95,17 @@ public final class Application implements AutoCloseable {
     private boolean closed;
 
     private Application(
-            Settings configured, Plugins plugins, Launch launch, @Nullable Backbone backbone) {
+            Settings configured,
+            Plugins plugins,
+            Launch launch,
+            @Nullable Backbone backbone,
+            Ticker ticker) {
         this.settings = ServerAddress.applyTo(configured);
         this.managementExtensions = plugins.managementExtensions();
         this.options = plugins.options();
         this.protocols = plugins.protocols(settings);
         this.launch = launch;
-        this.ticker = Ticker.system();
+        this.ticker = ticker;
         this.tracing = plugins.tracing();
         this.connections =
                 backbone == null
@@ -131,7 +135,7 @@ public final class Application implements AutoCloseable {
         var plugins = Plugins.find(programOptions);
         var launch = Launch.of(arguments, plugins);
         try {
-            return open(launch.settings(), plugins, launch, null);
+            return open(launch.settings(), plugins, launch, null, Ticker.system());
         } catch (IllegalArgumentException wrongSetting) {
             throw launch.failed(wrongSetting);
         }
@@ -143,7 +147,7 @@ public final class Application implements AutoCloseable {
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static Application with(Settings settings) {
-        return open(settings, Plugins.find(), Launch.silent(settings), null);
+        return open(settings, Plugins.find(), Launch.silent(settings), null, Ticker.system());
     }
 
     /**
@@ -164,12 +168,16 @@ public final class Application implements AutoCloseable {
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static Application with(Settings settings, Backbone backbone) {
-        return open(settings, Plugins.find(), Launch.silent(settings), backbone);
+        return open(settings, Plugins.find(), Launch.silent(settings), backbone, Ticker.system());
     }
 
-    private static Application open(
-            Settings settings, Plugins plugins, Launch launch, @Nullable Backbone backbone) {
-        var application = new Application(settings, plugins, launch, backbone);
+    static Application open(
+            Settings settings,
+            Plugins plugins,
+            Launch launch,
+            @Nullable Backbone backbone,
+            Ticker ticker) {
+        var application = new Application(settings, plugins, launch, backbone, ticker);
         try {
             plugins.extensions().forEach(extension -> extension.extend(application));
             return application;

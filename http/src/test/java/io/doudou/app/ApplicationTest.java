@@ -224,6 +224,8 @@ class ApplicationTest {
     @ParameterizedTest
     @EnumSource
     void theDeadlineOfTheCallerEndsTheCallAndTheHandler(Place place) {
+        // Opens a connection: without one at the deadline, the call is Unreachable.
+        client(place).json(getEcho("x"), TEXT);
         var scope = CallScope.NONE.within(Duration.ofMillis(100), Ticker.system());
         var call = call("GetBlocked", "/blocked");
         var failure = catchThrowable(() -> scope.call(() -> client(place).json(call, TEXT)));

@@ -45,7 +45,8 @@ class CallsByGoMicroTest {
 
     @BeforeAll
     static void start() {
-        service = Local.application(Map.of()).serve(routes()).start();
+        service = Local.application(Map.of("GDD_HTTP_BODY_BYTES_MAX", "1000"));
+        service.serve(routes()).start();
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
 
@@ -224,18 +225,13 @@ class CallsByGoMicroTest {
 
     @Test
     void aCallThatTakesTooLongOrIsTooLargeIsAnErrorOfGoMicro() throws Exception {
-        var settings =
-                Local.settings(
-                        Map.of(
-                                "GDD_HTTP_REQUEST_TIMEOUT", "100ms",
-                                "GDD_HTTP_BODY_BYTES_MAX", "1000"));
+        var settings = Local.settings(Map.of("GDD_HTTP_REQUEST_TIMEOUT", "100ms"));
         var waiting =
                 Route.of("Wait", "POST", "/wait", new StuckHandler())
                         .procedure("Greeter.Wait", Passing.BODY);
         var routes = Routes.of("greeter", CallsByGoMicroTest.class).route(waiting);
         try (var slow = Application.with(settings).serve(routes).start()) {
-            var headers = headers("Greeter.Wait");
-            var late = post(slow, "{}", headers);
+            var late = post(slow, "{}", headers("Greeter.Wait"));
             assertThat(late.statusCode()).isEqualTo(200);
             assertThat(error(late))
                     .isEqualTo(
@@ -243,8 +239,8 @@ class CallsByGoMicroTest {
                                     + "\"detail\":\"The request was not done in time.\","
                                     + "\"status\":\"Request Timeout\"}");
             assertThat(late.headers().firstValue("X-Request-ID")).isPresent();
-            assertThat(error(post(slow, " ".repeat(1001), headers))).contains("\"code\":413");
         }
+        assertThat(error(call("Greeter.Hello", " ".repeat(1001)))).contains("\"code\":413");
     }
 
     @Test

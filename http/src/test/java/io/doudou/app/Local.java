@@ -3,6 +3,7 @@ package io.doudou.app;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.loop.TestedThreads;
 import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,6 +16,12 @@ final class Local {
     /** An application with these environment variables, not started. */
     static Application application(Map<String, String> environment) {
         return Application.with(settings(environment));
+    }
+
+    /** An application that measures its timeouts with {@code clock}. */
+    static Application application(Map<String, String> environment, Ticker clock) {
+        var settings = settings(environment);
+        return Application.open(settings, Plugins.find(), Launch.silent(settings), null, clock);
     }
 
     /** Settings with these environment variables. */

@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Nodes whose streams are called over WebSocket: how they are chosen, trusted and lost. */
@@ -89,7 +88,11 @@ class SocketNodesTest {
     }
 
     private static String echo(ServiceClient words) {
-        try (var responses = echo(words, Source.of(List.of("one")))) {
+        return first(words, Source.of(List.of("one")));
+    }
+
+    private static String first(ServiceClient words, Source<String> texts) {
+        try (var responses = echo(words, texts)) {
             return responses.next();
         }
     }
@@ -154,9 +157,9 @@ class SocketNodesTest {
     void aClientThatOnlyListensMayBeSilentForLongerThanAnUpload() throws Exception {
         var service = service(Map.of("GDD_HTTP_UPLOAD_TIMEOUT", "300ms"));
         var overHttp = caller(Map.of("WORDS", service.address()));
-        try (var ann = SocketClient.open(service.address() + "/echo");
-                var silent = echo(overHttp, Source.from(sink -> new CountDownLatch(1).await()))) {
-            assertThatThrownBy(silent::next).hasMessageContaining("body.timeout");
+        var silent = sending(new LinkedBlockingQueue<>());
+        try (var ann = SocketClient.open(service.address() + "/echo")) {
+            assertThatThrownBy(() -> first(overHttp, silent)).hasMessageContaining("body.timeout");
             assertThat(ann.send("\"one\"").next()).startsWith("\"one ");
         }
     }

@@ -14,6 +14,7 @@ import io.doudou.http.MediaType;
 import io.doudou.http.NodeKeys;
 import io.doudou.http.Opened;
 import io.doudou.http.Passing;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -68,6 +69,9 @@ class StreamEndsTest {
     private final StuckHandler stuck = new StuckHandler();
     private Application service;
 
+    /** The clock of the service: its timeouts begin when a test resumes it. */
+    private final PausedTicker clock = new PausedTicker();
+
     /** How the service is called. */
     enum CallMode {
         ROUTES("http"),
@@ -84,12 +88,8 @@ class StreamEndsTest {
         }
     }
 
-    private Application application(Map<String, String> environment) {
-        return opened.add(Local.application(environment));
-    }
-
     private Application service(Map<String, String> limits) {
-        return application(limits).serve(routes()).start();
+        return opened.add(Local.application(limits, clock)).serve(routes()).start();
     }
 
     private ServiceClient client(CallMode mode, Map<String, String> limits) {
@@ -101,7 +101,8 @@ class StreamEndsTest {
         }
         service = service(settings);
         var address = mode.scheme + "://" + URI.create(service.address()).getAuthority();
-        return application(Map.of("WORDS", address, "GDD_CLIENT_TRUST", trust)).client("words");
+        var caller = Local.application(Map.of("WORDS", address, "GDD_CLIENT_TRUST", trust));
+        return opened.add(caller).client("words");
     }
 
     private Routes routes() {
@@ -110,7 +111,7 @@ class StreamEndsTest {
                 .route(Procedures.clientStream("Words.Gather", StreamEndsTest::gather))
                 .route(withoutArguments("Said", this::streamWords))
                 .route(withoutArguments("Flood", this::flood))
-                .route(withoutArguments("Think", stuck));
+                .route(withoutArguments("Think", this::think));
     }
 
     private static Route withoutArguments(String name, Handler handler) {
@@ -142,6 +143,11 @@ class StreamEndsTest {
                             }
                         });
         return Response.items(request, TEXT, source);
+    }
+
+    private Response think(Request request) throws InterruptedException {
+        clock.resume();
+        return stuck.handle(request);
     }
 
     private Response flood(Request request) {
@@ -210,6 +216,7 @@ class StreamEndsTest {
         words.add("one");
         try (var responses = client.items(chatCall(queuedWords()), TEXT)) {
             assertThat(responses.next()).isEqualTo("re: one");
+            clock.resume();
             assertFault(responses::next, 408, "body.timeout");
         }
     }
@@ -221,6 +228,7 @@ class StreamEndsTest {
     void aSilentClientStreamEndsWithATimeout(CallMode mode) throws Exception {
         var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         var call = Procedures.call("Words.Gather").items("texts", TEXT, queuedWords());
+        clock.resume();
         assertFault(() -> client.json(call, TEXT), 408, "body.timeout");
     }
 
@@ -229,6 +237,7 @@ class StreamEndsTest {
         service = service(limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         try (var caller = new MicroCaller(service.address(), "Words.Chat")) {
             caller.send("{}");
+            clock.resume();
             assertThat(caller.readResponse()).contains("\"code\":408");
             assertThat(caller.readResponse()).isEmpty();
         }
@@ -246,6 +255,7 @@ class StreamEndsTest {
             assertThat(received.next()).isEqualTo("one");
             // By the time that a silent chat has ended, the limit has passed.
             try (var chat = client.items(chatCall(Source.from(sink -> never())), TEXT)) {
+                clock.resume();
                 assertThatThrownBy(chat::next).isInstanceOf(Fault.class);
             }
             words.add("two");
@@ -303,6 +313,7 @@ class StreamEndsTest {
         service = service(Map.of("GDD_WRITE_TIMEOUT", "400ms", "GDD_IDLE_TIMEOUT", "400ms"));
         try (var socket = new Socket("127.0.0.1", URI.create(service.address()).getPort())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            clock.resume();
             closed.await();
             assertThat(produced.get()).isPositive().isLessThan(BUFFERED_MAX);
         }
@@ -422,6 +433,7 @@ class StreamEndsTest {
                     "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
                             + "Micro-Endpoint: Words.Chat\r\nMicro-Stream: 7\r\n"
                             + "Content-Length: 100\r\n\r\n\"half");
+            clock.resume();
             assertThat(caller.readResponse()).contains("\"code\":408");
         }
     }

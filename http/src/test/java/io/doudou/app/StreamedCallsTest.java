@@ -18,6 +18,7 @@ import io.doudou.http.MediaType;
 import io.doudou.http.NodeKeys;
 import io.doudou.http.Opened;
 import io.doudou.http.Passing;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -438,12 +439,15 @@ class StreamedCallsTest {
 
     @Test
     void anIdleEventStreamGetsHeartbeats() throws Exception {
-        var shortIdle = application(Map.of("GDD_IDLE_TIMEOUT", "1s")).serve(routes()).start();
+        var clock = new PausedTicker();
+        var shortIdle = OPENED.add(Local.application(Map.of("GDD_IDLE_TIMEOUT", "1s"), clock));
+        shortIdle.serve(routes()).start();
         try (var foreign = HttpClient.newHttpClient()) {
             var request = get(shortIdle, "/endless?name=awake", "text/event-stream");
             var lines = foreign.send(request, BodyHandlers.ofLines()).body().iterator();
             assertThat(lines.next()).startsWith("data: ");
             assertThat(lines.next()).isEmpty();
+            clock.resume();
             assertThat(lines.next()).isEqualTo(":");
             foreign.shutdownNow();
         }

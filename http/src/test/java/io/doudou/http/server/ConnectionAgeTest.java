@@ -11,6 +11,7 @@ import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Reply;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.Test;
 
@@ -67,10 +68,14 @@ class ConnectionAgeTest {
 
     @Test
     void anOldHttp2ConnectionGetsGoAwayAndLosesNoRequestInFlight() throws IOException {
-        try (var server = RunningServer.of(OLD_AT_ONCE, HELLO);
+        var clock = new ManualTicker();
+        try (var server = RunningServer.of(clock, OLD_AT_ONCE, HELLO);
                 var client = new RawHttp2(server.port())) {
+            client.next(RawHttp2.SETTINGS);
+            clock.advance(Duration.ofMillis(1));
             assertThat(lastStream(client.next(RawHttp2.GOAWAY))).isEqualTo(Integer.MAX_VALUE);
             assertThat(hello(client)).isEqualTo("hello");
+            clock.advance(Duration.ofSeconds(2));
             assertThat(lastStream(client.next(RawHttp2.GOAWAY))).isEqualTo(1);
             assertThat(client.isClosed()).isTrue();
         }

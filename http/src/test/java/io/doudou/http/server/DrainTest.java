@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.http.HttpOptions;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Route;
 import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
@@ -57,7 +58,8 @@ class DrainTest {
     @Test
     void aConnectionOpenedJustBeforeThePortClosesGetsItsFirstResponse() throws Exception {
         var hello = onGet("/hello", r -> RunningServer.text("hello"));
-        try (var server = RunningServer.of(slow, hello);
+        var clock = new PausedTicker();
+        try (var server = RunningServer.of(clock, Settings.none(), slow, hello);
                 var busy = server.connect()) {
             busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
             running.await();
@@ -67,6 +69,7 @@ class DrainTest {
                 var drained = server.drain(Duration.ofSeconds(10));
                 eventually(() -> isRefused(server));
                 assertThat(fresh.get("/hello").text()).isEqualTo("hello");
+                clock.resume();
                 assertThat(unused.isClosedWith408()).isTrue();
                 go.countDown();
                 assertThat(drained.get()).isTrue();
@@ -122,7 +125,7 @@ class DrainTest {
     void fiveThousandIdleConnectionsDoNotDisturbOtherClients() throws IOException {
         var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var idle = new ArrayList<RawClient>();
-        try (var server = RunningServer.of(hello)) {
+        try (var server = RunningServer.of(new PausedTicker(), Settings.none(), hello)) {
             for (int i = 0; i < 5000; i++) {
                 idle.add(server.connect());
             }

@@ -15,6 +15,7 @@ import io.doudou.http.Response;
 import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
 import io.doudou.service.Download;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -253,9 +254,13 @@ class FiltersTest {
     void aHandlerThatTimesOutIsInterruptedAndTheClientGets504() throws Exception {
         var settings = Settings.none().with(HttpOptions.REQUEST_TIMEOUT, Duration.ofMillis(100));
         var stuck = new StuckHandler();
-        try (var shortTimeout = RunningServer.of(settings, onGet("/stuck", stuck));
+        var clock = new ManualTicker();
+        try (var shortTimeout = RunningServer.of(clock, settings, onGet("/stuck", stuck));
                 var client = shortTimeout.connect()) {
-            var response = client.get("/stuck");
+            client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
+            stuck.awaitEntry();
+            clock.advance(Duration.ofMillis(101));
+            var response = client.readResponse();
             assertThat(response.status()).isEqualTo(504);
             assertThat(response.text()).contains(response.header("x-request-id"));
             stuck.awaitInterrupt();

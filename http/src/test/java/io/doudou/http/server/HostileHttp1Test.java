@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
+import io.doudou.http.PausedTicker;
 import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AutoClose;

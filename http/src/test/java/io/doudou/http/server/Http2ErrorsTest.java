@@ -3,8 +3,10 @@ package io.doudou.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.MediaType;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Route;
 import io.doudou.http.loop.Http2Causes;
+import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 import io.netty.handler.codec.http2.Http2Error;
 
@@ -33,6 +35,8 @@ class Http2ErrorsTest {
     void start() throws IOException {
         server =
                 RunningServer.of(
+                        new PausedTicker(),
+                        Settings.none(),
                         route("Hello", "GET", "/hello"),
                         route("Count", "POST", "/count").consuming(MediaType.OCTETS),
                         broken("/short", new ByteArrayInputStream(new byte[5])),

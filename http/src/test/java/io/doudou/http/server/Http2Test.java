@@ -11,6 +11,7 @@ import io.doudou.http.Body;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.NodeKeys;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -207,6 +208,8 @@ class Http2Test {
         try (var plain = RunningServer.of(clock, settings, routes());
                 var client = plain.connectHttp2()) {
             client.post(1, 0, "/echo", "content-type", "application/json");
+            // The response to a PING shows that the server has read the request.
+            client.frame(RawHttp2.PING, 0, 0, new byte[8]).next(RawHttp2.PING);
             clock.resume();
             assertThat(client.next(RawHttp2.DATA).text()).contains("body.timeout");
             assertThat(client.next(RawHttp2.RST_STREAM).code()).isZero();

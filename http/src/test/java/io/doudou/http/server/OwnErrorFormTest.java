@@ -8,6 +8,7 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.fault.ErrorBody;
 import io.doudou.fault.Fault;
 import io.doudou.http.ErrorForm;
+import io.doudou.http.PausedTicker;
 import io.doudou.http.Response;
 
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +28,7 @@ class OwnErrorFormTest {
     private static final int CONNECTIONS = 16;
 
     private final CountDownLatch written = new CountDownLatch(1);
+    private final PausedTicker clock = new PausedTicker();
     private RunningServer server;
 
     private record CustomError(String code) implements ErrorBody {
@@ -45,6 +47,7 @@ class OwnErrorFormTest {
                         (out, error) -> out.value(error.code()));
         server =
                 RunningServer.of(
+                        clock,
                         ErrorForm.of("application/json", codec, (fault, path) -> slowError(fault)),
                         onGet("/quick", request -> Response.noContent()),
                         onGet("/slow", request -> wait(new CountDownLatch(1))));
@@ -73,6 +76,7 @@ class OwnErrorFormTest {
 
     @Test
     void aRequestThatTookTooLongHoldsUpNoOther() throws IOException {
+        clock.resume();
         assertDelaysNoOthers("GET /slow HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n", 504);
     }
 

@@ -107,12 +107,13 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** A server whose error responses have the given format. */
-    static RunningServer of(ErrorForm<?> form, Route... routes) throws IOException {
+    static RunningServer of(Ticker clock, ErrorForm<?> form, Route... routes) throws IOException {
         return new RunningServer(
                 local(Settings.none()),
                 List.of(routes),
                 new ErrorForms(Map.of(), form),
-                parts -> parts);
+                parts -> parts,
+                clock);
     }
 
     /** Opens a connection, which is closed with this server at the latest. */

@@ -1,4 +1,4 @@
-package io.doudou.http.server;
+package io.doudou.http;
 
 import io.doudou.time.Ticker;
 
@@ -7,14 +7,16 @@ import java.time.Instant;
 import java.util.OptionalLong;
 
 /** The system clock, but it stands still until the test has prepared everything. Thread-safe. */
-final class PausedTicker implements Ticker {
+public final class PausedTicker implements Ticker {
 
     private final Ticker system = Ticker.system();
     private final long pausedNanos = system.nanos();
     private volatile OptionalLong resumedNanos = OptionalLong.empty();
 
-    void resume() {
-        resumedNanos = OptionalLong.of(system.nanos());
+    public void resume() {
+        if (resumedNanos.isEmpty()) {
+            resumedNanos = OptionalLong.of(system.nanos());
+        }
     }
 
     @Override
