@@ -5,6 +5,8 @@ import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A test clock that moves only when advanced, so that tests need not wait. Thread-safe.
@@ -26,7 +28,7 @@ public final class ManualTicker implements Ticker {
 
     // Guarded by this, which sleepers wait on.
     private Duration passed = Duration.ZERO;
-    private int sleepers;
+    private final List<Duration> sleepEnds = new ArrayList<>();
 
     /** Begins on the first of January 2026. */
     public ManualTicker() {}
@@ -42,12 +44,13 @@ public final class ManualTicker implements Ticker {
     }
 
     /**
-     * Blocks until {@code count} threads sleep on this clock.
+     * Blocks until {@code count} threads sleep on this clock. A thread whose time has come does not
+     * count, even if it has not woken yet.
      *
      * @throws InterruptedException when the thread is interrupted
      */
     public synchronized void awaitSleepers(int count) throws InterruptedException {
-        while (sleepers < count) {
+        while (sleepEnds.stream().filter(end -> passed.compareTo(end) < 0).count() < count) {
             wait();
         }
     }
@@ -65,14 +68,14 @@ public final class ManualTicker implements Ticker {
     @Override
     public synchronized void sleep(Duration duration) throws InterruptedException {
         var end = passed.plus(duration);
-        sleepers++;
+        sleepEnds.add(end);
         notifyAll();
         try {
             while (passed.compareTo(end) < 0) {
                 wait();
             }
         } finally {
-            sleepers--;
+            sleepEnds.remove(end);
         }
     }
 }

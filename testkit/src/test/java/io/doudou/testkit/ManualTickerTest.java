@@ -34,6 +34,19 @@ class ManualTickerTest {
     }
 
     @Test
+    void aSleeperWhoseTimeHasComeDoesNotCount() throws InterruptedException {
+        Thread.ofVirtual().start(() -> sleep(Duration.ofSeconds(1)));
+        ticker.awaitSleepers(1);
+        // The lock keeps the sleeper from waking.
+        synchronized (ticker) {
+            ticker.advance(Duration.ofSeconds(1));
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> ticker.awaitSleepers(1))
+                    .isInstanceOf(InterruptedException.class);
+        }
+    }
+
+    @Test
     void anInterruptedSleeperWakesAtOnce() throws InterruptedException {
         var sleeper = Thread.ofVirtual().start(() -> sleep(Duration.ofDays(1)));
         ticker.awaitSleepers(1);
