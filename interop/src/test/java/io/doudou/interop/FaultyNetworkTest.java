@@ -59,8 +59,8 @@ class FaultyNetworkTest {
 
         network.partitionAfter(2);
         var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        all[0].awaitNames(List.of("java1", "go2"), Duration.ofMinutes(1));
-        all[2].awaitNames(List.of("java3", "go4"), Duration.ofMinutes(1));
+        all[0].awaitNames(List.of("java1", "go2"), Duration.ofSeconds(seconds));
+        all[2].awaitNames(List.of("java3", "go4"), Duration.ofSeconds(seconds));
         var left = Duration.ofNanos(until - System.nanoTime());
         all[0].program().expectNone("nothing to tell", left);
         network.heal();

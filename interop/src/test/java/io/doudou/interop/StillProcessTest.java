@@ -70,7 +70,8 @@ class StillProcessTest {
 
         suspended.program().signal("STOP");
         var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        TestPeers.awaitConverged(java, go);
+        java.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
+        go.awaitNames(List.of("go", "java"), Duration.ofSeconds(seconds));
         var left = Duration.ofNanos(until - System.nanoTime());
         java.program().expectNone("nothing to tell", left);
         suspended.program().signal("CONT");
