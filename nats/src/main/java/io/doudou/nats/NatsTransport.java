@@ -126,7 +126,8 @@ public final class NatsTransport implements Transport {
                     MessageEncoding.write(name, Message.of(""), Map.of(PROBE, "true")).build(),
                     PROBE_TIMEOUT);
             return true;
-        } catch (Unreachable noResponders) {
+        } catch (Unreachable | Unknown noResponse) {
+            // The request times out if only a silent subscriber gets it, such as a monitor.
             return false;
         }
     }

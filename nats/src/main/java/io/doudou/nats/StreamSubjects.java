@@ -41,14 +41,11 @@ final class StreamSubjects implements AutoCloseable {
     }
 
     /** Subscribes. The server handles this before anything that is sent later on the connection. */
-    private void listen() {
-        link.connection();
-        synchronized (this) {
-            if (!isListening) {
-                isListening = true;
-                // No limit here, because each stream limits its buffered messages.
-                link.listen(SubjectSubscription.Terms.all(base + "*"), this::arrived);
-            }
+    private synchronized void listen() {
+        if (!isListening) {
+            isListening = true;
+            // No limit here, because each stream limits its buffered messages.
+            link.listen(SubjectSubscription.Terms.all(base + "*"), this::arrived);
         }
     }
 

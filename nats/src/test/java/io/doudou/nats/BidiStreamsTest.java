@@ -61,9 +61,7 @@ class BidiStreamsTest {
     void streamsEndWithTheConnectionAndNewOnesCanBeOpenedAfterwards() throws Exception {
         var echo = new Echo();
         try (var transport = transport();
-                var other =
-                        new NatsTransport(
-                                server.withDefaultTimeout(), Ticker.system(), new Random());
+                var other = transport();
                 var arrivals = transport.listen("", echo);
                 var talk = other.open(arrivals.address(), OPENING, LONG)) {
             talk.send(Message.of("1"));
@@ -74,8 +72,12 @@ class BidiStreamsTest {
                     .hasMessageContaining("NATS broke off");
             assertThatThrownBy(() -> talk.send(OPENING)).isInstanceOf(Unknown.class);
             echo.left().await();
+            var began = Ticker.system().nanos();
             assertThatThrownBy(() -> other.open(arrivals.address(), OPENING, SHORT))
                     .isInstanceOf(ServiceException.class);
+            assertThat(Duration.ofNanos(Ticker.system().nanos() - began))
+                    .as("its own limit, not the 15 s for connecting")
+                    .isLessThan(Duration.ofSeconds(10));
             server.begin();
             try (var again = opened(other, arrivals.address())) {
                 again.send(Message.of("2"));

@@ -236,6 +236,19 @@ class NatsFaultsTest {
     }
 
     @Test
+    @SuppressWarnings("try") // Closing the connection may be interrupted.
+    void aMonitorOfAllSubjectsDoesNotTakeAnAddress() throws Exception {
+        server = NatsServer.startWithoutStreams();
+        try (var monitor = server.connect();
+                var transport = transport(server.settings())) {
+            monitor.subscribe(">");
+            monitor.flush(LONG);
+            transport.listen("orders", request -> request);
+            assertThat(transport.call("orders", Message.of("1"), LONG).text()).isEqualTo("1");
+        }
+    }
+
+    @Test
     void callsGoOnWithinFiveSecondsAfterTheServerIsBack() throws Exception {
         server = NatsServer.start();
         var arrived = new CountDownLatch(1);
