@@ -179,6 +179,7 @@ public final class Cluster implements AutoCloseable {
      * it is closed. A second call does nothing.
      */
     public synchronized void leave() {
+        requireOtherThread();
         if (hasLeft) {
             return;
         }
@@ -201,14 +202,27 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /**
+     * Leaves the cluster and stops, also on an interrupted thread. In a method of a {@link
+     * ClusterApplication} it returns at once, and the rest happens in the background.
+     */
     @Override
     public void close() {
+        if (worker.isCurrent()) {
+            // Leaving waits for the event loop, which is this thread.
+            Thread.startVirtualThread(this::close);
+            return;
+        }
+        var wasInterrupted = Thread.interrupted();
         try {
             leave();
-        } catch (IllegalStateException closedAlready) {
-            return;
+        } catch (IllegalStateException closedOrInterrupted) {
+            // There is nothing more to wait for.
         } finally {
             end();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -250,11 +264,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Runs a task on the event loop, and waits for it. */
     private <T> T call(Callable<T> task) {
-        if (worker.isCurrent()) {
-            throw new IllegalStateException(
-                    "a ClusterApplication must not call the cluster from within its methods, which"
-                            + " run on the cluster's own thread: use another one");
-        }
+        requireOtherThread();
         var future = new FutureTask<>(task);
         try {
             loop.execute(future);
@@ -271,6 +281,14 @@ public final class Cluster implements AutoCloseable {
                 throw problem;
             }
             throw new IllegalStateException(e.getCause());
+        }
+    }
+
+    private void requireOtherThread() {
+        if (worker.isCurrent()) {
+            throw new IllegalStateException(
+                    "a ClusterApplication must not call the cluster from within its methods, which"
+                            + " run on the cluster's own thread: use another one");
         }
     }
 

@@ -116,6 +116,42 @@ class ClusterTest {
     }
 
     @Test
+    void anInterruptedThreadLeavesTheClusterWhenItCloses() throws Exception {
+        var stays = start(named("stays"));
+        var leaves = start(seeded("leaves", stays));
+        var received = listen(stays);
+        names(received, 2);
+
+        Thread.currentThread().interrupt();
+        leaves.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(leaves.workers()).isEmpty();
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
+    }
+
+    @Test
+    void aCallbackLeavesTheClusterWhenItCloses() throws Exception {
+        var closing =
+                new ClusterApplication() {
+                    @Override
+                    public void received(Bytes payload) {
+                        var own = started.getLast();
+                        assertThatThrownBy(own::leave).isInstanceOf(IllegalStateException.class);
+                        own.close();
+                    }
+                };
+        var stays = start(named("stays"));
+        start(Cluster.with(seeded("leaves", stays)).application(closing));
+        var received = listen(stays);
+        names(received, 2);
+
+        stays.tellReliably("leaves", Bytes.of("stop"));
+
+        assertThat(next(received)).isInstanceOf(MemberLeft.class);
+    }
+
+    @Test
     void aMemberThatLeftComesBack() throws Exception {
         var first = start(named("first"));
         var second = start(seeded("second", first));
