@@ -3,14 +3,21 @@ package io.doudou.mdns;
 import io.doudou.registry.Service;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A service that this program uses, and its nodes on the network. Guarded by its owner. */
 final class FollowedService {
 
     final String name;
     final Map<String, RemoteNode> nodes = new HashMap<>();
+
+    /**
+     * Ids of own nodes that were withdrawn since the last query, to which they may have replied.
+     */
+    final Set<String> withdrawn = new HashSet<>();
 
     /** When this program last looked it up. */
     long usedNanos;

@@ -63,6 +63,7 @@ final class MdnsProtocol {
         for (var node : service.nodes()) {
             if (localNodes.has(service.name(), node.id())) {
                 view.deregister(service.withNodes(List.of(node)));
+                remoteNodes.withdrawn(service.name(), node.id());
                 localNodes.remove(service.name(), node.id()).stream()
                         .map(Outgoing.Tell::new)
                         .forEach(goodbyes::add);

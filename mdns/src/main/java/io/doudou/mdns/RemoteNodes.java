@@ -99,6 +99,7 @@ final class RemoteNodes {
     List<DnsMessage> query(FollowedService service, long now) {
         service.queriedNanos = now;
         service.hasGoodbye = false;
+        service.withdrawn.clear();
         service.nextNanos = now + RESPONSE_TIMEOUT.toNanos();
         return questions(service.name, domains);
     }
@@ -127,6 +128,9 @@ final class RemoteNodes {
         }
         if (instance.isGone()) {
             goodbye(followedService, id, now);
+        } else if (followedService.withdrawn.contains(id)) {
+            // Probably this program's own response; another program with that id responds again.
+            queryAgain(followedService, now);
         } else {
             handlePresent(followedService, id, instance, now);
         }
@@ -159,6 +163,14 @@ final class RemoteNodes {
         var known = followed.get(service);
         if (known != null && known.nodes.remove(id) != null) {
             nodeCount--;
+        }
+    }
+
+    /** Keeps unread responses of this program from restoring a node that it has withdrawn. */
+    void withdrawn(String service, String id) {
+        var known = followed.get(service);
+        if (known != null) {
+            known.withdrawn.add(id);
         }
     }
 
@@ -229,12 +241,15 @@ final class RemoteNodes {
 
     private void goodbye(FollowedService followedService, String id, long now) {
         if (remove(followedService, id)) {
-            // At most once a second, however many goodbyes arrive.
-            var again =
-                    Math.max(0, followedService.queriedNanos + RESPONSE_TIMEOUT.toNanos() - now);
-            followedService.nextNanos = now + Math.min(again, RESPONSE_TIMEOUT.toNanos());
-            followedService.hasGoodbye = true;
+            queryAgain(followedService, now);
         }
+    }
+
+    /** At most once a second, however many goodbyes arrive. */
+    private static void queryAgain(FollowedService followedService, long now) {
+        var again = Math.max(0, followedService.queriedNanos + RESPONSE_TIMEOUT.toNanos() - now);
+        followedService.nextNanos = now + Math.min(again, RESPONSE_TIMEOUT.toNanos());
+        followedService.hasGoodbye = true;
     }
 
     private boolean remove(FollowedService followedService, String id) {

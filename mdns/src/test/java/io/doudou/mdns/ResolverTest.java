@@ -218,6 +218,23 @@ class ResolverTest {
     }
 
     @Test
+    void anOwnResponseThatIsReadLateDoesNotRestoreAWithdrawnNode() {
+        var own = Service.of("greeter", List.of(new Node("a", "10.0.0.7:6060", Map.of())));
+        rig.announce(own);
+        rig.follow("greeter");
+        var responses = rig.query("greeter.micro.");
+
+        rig.protocol.remove(own);
+        responses.forEach(rig::deliver);
+        assertThat(rig.nodes("greeter")).isEmpty();
+
+        // Another program may have taken over the id.
+        assertThat(rig.advance(Duration.ofSeconds(1))).hasSize(2);
+        rig.deliver(Rig.answer(Rig.other("greeter", "a", 6060)));
+        assertThat(rig.nodes("greeter")).hasSize(1);
+    }
+
+    @Test
     void receivedMessagesCannotChangeLocalNodes() {
         var own = new Node("a", "http://10.0.0.7:6060", Map.of());
         rig.follow("greeter");
