@@ -15,6 +15,7 @@ import io.doudou.plugin.PluginOptions;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.apache.curator.test.TestingServer;
@@ -48,7 +49,7 @@ class ZooKeeperFaultsTest {
 
     @BeforeEach
     void startServer() throws Exception {
-        server = new TestingServer();
+        server = new TestingServer(FreePort.find());
     }
 
     private Settings settings() {

@@ -25,8 +25,8 @@ import java.util.Arrays;
 @Timeout(180)
 class ZooKeeperOutageTest {
 
-    /** Enough for the first transaction log of 64 MB, but not for the second. */
-    private static final int DISK_MEGABYTES = 72;
+    /** Far below the server's heap, which holds the latest transactions and must not run out. */
+    private static final int DISK_MEGABYTES = 8;
 
     private static final int ENTRY_BYTES = 500_000;
 

@@ -2,6 +2,7 @@ package io.doudou.zookeeper;
 
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RegistryContract;
 import io.doudou.time.Ticker;
 
@@ -18,7 +19,7 @@ class ZooKeeperRegistryContractTest extends RegistryContract {
 
     @BeforeAll
     static void startServer() throws Exception {
-        server = new TestingServer();
+        server = new TestingServer(FreePort.find());
     }
 
     /** Needs no clean-up: nodes of earlier tests ended with their sessions. */
