@@ -115,21 +115,23 @@ class DnsRegistryServerTest {
 
     @Test
     void nodesAreAskedForAgainWhenTheirTimeToLiveIsOver() throws Exception {
-        server.add("lasting", Type.A, "10.0.0.5", 30);
+        // Without SRV records, the TTL of their absence would count, which is 0.
+        server.add("a.lasting", Type.A, "10.0.0.5", 30);
+        server.add("b.lasting", Type.A, "10.0.0.6", 30);
+        server.add("lasting", Type.SRV, "0 1 6060 a.lasting.svc.test.", 30);
         var ticker = new ManualTicker();
         try (var registry = new DnsRegistry(server.settings(), ticker)) {
-            assertThat(ids(registry.lookup("lasting"))).containsExactly("10.0.0.5:6060");
+            assertThat(ids(registry.lookup("lasting"))).containsExactly("a");
             ticker.awaitSleepers(1);
-            server.add("lasting", Type.A, "10.0.0.6", 30);
+            server.add("lasting", Type.SRV, "0 1 6060 b.lasting.svc.test.", 30);
 
             ticker.advance(Duration.ofSeconds(29));
-            assertThat(ids(registry.lookup("lasting"))).containsExactly("10.0.0.5:6060");
+            assertThat(ids(registry.lookup("lasting"))).containsExactly("a");
 
             var watch = registry.watch("lasting");
             watch.next();
             ticker.advance(Duration.ofSeconds(1));
-            assertThat(ids(watch.next().orElseThrow()))
-                    .containsExactly("10.0.0.5:6060", "10.0.0.6:6060");
+            assertThat(ids(watch.next().orElseThrow())).containsExactly("a", "b");
         }
     }
 
