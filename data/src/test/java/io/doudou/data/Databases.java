@@ -23,7 +23,11 @@ public final class Databases {
                     "jdbc:h2:mem:"
                             + UUID.randomUUID()
                             + ";DB_CLOSE_DELAY=-1;DATABASE_TO_LOWER=TRUE;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
-            case SQLITE -> "jdbc:sqlite:" + temporaryFile() + "?foreign_keys=true";
+            // Not durable, like the servers: a writer that waits for the disk starves the others.
+            case SQLITE ->
+                    "jdbc:sqlite:"
+                            + temporaryFile()
+                            + "?foreign_keys=true&synchronous=off&busy_timeout=30000";
             case MARIADB, MYSQL, POSTGRES -> server(dialect).newDatabase();
         };
     }

@@ -127,13 +127,17 @@ class FailuresTest {
 
     @Test
     void anExhaustedPoolTimesOutAndRecovers() {
+        var url = Databases.create(Dialect.H2);
+        // The first connection to H2 may take longer than the timeout below.
+        try (var database = Database.at(url)) {
+            Tables.update(database, Book.class);
+        }
         var settings =
                 Settings.none()
-                        .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
+                        .with(DatabaseOptions.URL, url)
                         .with(DatabaseOptions.CONNECTIONS_MAX, 1)
                         .with(DatabaseOptions.CONNECTION_TIMEOUT, Duration.ofSeconds(2));
         try (var database = Database.of(settings)) {
-            Tables.update(database, Book.class);
             var books = BookDao.of(database);
             try (var held = books.stream(noCondition())) {
                 assertThat(held.next()).isNull();

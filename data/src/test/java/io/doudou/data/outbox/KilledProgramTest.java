@@ -31,6 +31,10 @@ class KilledProgramTest {
     @Test
     void onlyCommittedEventsSurviveACrash() throws Exception {
         var url = Databases.create(Dialect.POSTGRES);
+        // A new JVM may take longer to create the table than its outbox waits.
+        try (var database = Database.at(url)) {
+            new OutboxTable(database, Ticker.system()).create();
+        }
         var program =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -51,6 +52,8 @@ class OutboxTest {
     void open() {
         url = Databases.create(dialect);
         database = Database.at(url);
+        // Loads the driver, because the outbox waits only a few seconds for its table.
+        database.jdbc(Connection::getAutoCommit);
         outbox = Outbox.of(database, broker);
         memory.subscribe(
                 "orders", delivery -> received.add(delivery.message().text()), Terms.alone());
