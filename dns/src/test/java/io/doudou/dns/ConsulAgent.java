@@ -102,6 +102,7 @@ final class ConsulAgent implements AutoCloseable {
         return Settings.none()
                 .with(DnsOptions.URL, "http://{service}.service.consul.:6060")
                 .with(DnsOptions.ADDRESS, "127.0.0.1:" + dnsPort)
+                .with(DnsOptions.TIMEOUT, Duration.ofSeconds(10))
                 .with(DnsOptions.REFRESH, Duration.ofMillis(50));
     }
 

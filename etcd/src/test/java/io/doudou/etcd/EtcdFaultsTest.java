@@ -73,8 +73,7 @@ class EtcdFaultsTest {
 
     @Test
     void nodesAreReRegisteredAfterDataLossAndWatchesKeepThem() throws Exception {
-        var quick = server.settings().with(EtcdOptions.TIMEOUT, Duration.ofSeconds(2));
-        try (var registry = open(quick);
+        try (var registry = open(server.settings());
                 var watch = registry.watch("users")) {
             registry.register(service("users", "a"));
             seen(watch, 1);
@@ -162,8 +161,7 @@ class EtcdFaultsTest {
             var disk = small.onSmallDisk(DISK_MEGABYTES);
             small.begin();
             small.await();
-            var quick = small.settings().with(EtcdOptions.TIMEOUT, Duration.ofSeconds(2));
-            try (var registry = open(quick)) {
+            try (var registry = open(small.settings())) {
                 registry.register(service("users", "a"));
                 assertThat(count(registry)).isOne();
                 // It ends when it cannot write, and its log says why.
@@ -182,7 +180,8 @@ class EtcdFaultsTest {
     /** As the manual of etcd says: compact, defragment, disarm. */
     private void makeSpace() {
         var revision = number("revision", server.post("kv/range", "{\"key\":\"YQ==\"}"));
-        server.post("kv/compaction", "{\"revision\":%s}".formatted(revision));
+        // Unless it is physical, the response comes before the old revisions are removed.
+        server.post("kv/compaction", "{\"revision\":%s,\"physical\":true}".formatted(revision));
         server.post("maintenance/defragment", "{}");
         var member = number("memberID", server.post("maintenance/alarm", "{\"action\":\"GET\"}"));
         var disarm = "{\"action\":\"DEACTIVATE\",\"memberID\":%s,\"alarm\":\"NOSPACE\"}";

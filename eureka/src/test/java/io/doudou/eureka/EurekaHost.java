@@ -24,6 +24,7 @@ import org.springframework.security.provisioning.UserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -137,7 +138,9 @@ final class EurekaHost implements AutoCloseable {
     }
 
     Settings settings() {
-        return Settings.none().with(EurekaOptions.ADDRESS, url());
+        return Settings.none()
+                .with(EurekaOptions.ADDRESS, url())
+                .with(EurekaOptions.TIMEOUT, Duration.ofSeconds(30));
     }
 
     @Override

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -46,8 +45,7 @@ class EurekaLoginTest {
                 server.settings()
                         .with(EurekaOptions.TRUST, certificate.certificate().toString())
                         .with(EurekaOptions.PASSWORD, "secret")
-                        .with(EurekaOptions.CHECK, false)
-                        .with(EurekaOptions.TIMEOUT, Duration.ofSeconds(30));
+                        .with(EurekaOptions.CHECK, false);
     }
 
     @Test

@@ -67,17 +67,20 @@ class EurekaRegistryContractTest extends RegistryContract {
         return server.settings()
                 .with(EurekaOptions.CHECK, false)
                 .with(EurekaOptions.REFRESH, Duration.ofMillis(50))
-                .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(200))
-                .with(EurekaOptions.TIMEOUT, Duration.ofSeconds(30));
+                .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(200));
     }
 
     private static Registry open(Settings settings) {
         return new EurekaRegistry(settings, Ticker.system(), new Random(1));
     }
 
+    /** Waits, because the server may have cached nodes while the previous test removed them. */
     @Override
     protected Registry open() {
-        return open(settings());
+        var registry = open(settings());
+        eventually(
+                () -> registry.lookup("usersvc").isEmpty() && registry.lookup("orders").isEmpty());
+        return registry;
     }
 
     /** The server responds from a cache. */

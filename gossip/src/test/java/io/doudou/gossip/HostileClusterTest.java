@@ -195,9 +195,10 @@ class HostileClusterTest {
     @Test
     void slowConnectionsDoNotBlockOthers() throws IOException {
         var slow = new ArrayList<Socket>();
-        try {
+        try (var victim = stopped().start();
+                var sender = new Outsider(address(victim))) {
             for (var i = 0; i < 300; i++) {
-                slow.add(outsider.connect());
+                slow.add(sender.connect());
                 if (i % 3 != 0) {
                     slow.getLast().getOutputStream().write(Hex.bytes("06 83"));
                 }
@@ -206,14 +207,15 @@ class HostileClusterTest {
             var elsewhere = InetAddress.ofLiteral("127.9.9.9");
             try (var honest = new Socket()) {
                 honest.bind(new InetSocketAddress(elsewhere, 0));
-                honest.connect(address(node), 3000);
+                honest.connect(address(victim), 3000);
                 honest.setSoTimeout(3000);
                 honest.getOutputStream().write(Hex.bytes(PING));
                 assertThat(Outsider.readAll(honest)).isNotEmpty();
             }
-            assertThat(node.stats().connectionsAccepted())
+            assertThat(victim.stats().connectionsAccepted())
                     .isLessThanOrEqualTo(Connections.ACCEPTED_PER_SOURCE_MAX + 1);
-            assertThat(node.stats().drops().get(Drop.STREAMS_FULL)).isGreaterThan(200);
+            assertThat(victim.stats().drops().get(Drop.STREAMS_FULL)).isGreaterThan(200);
+            assertThat(victim.stats().drops()).containsEntry(Drop.DEFECT, 0L);
         } finally {
             for (var one : slow) {
                 one.close();

@@ -200,17 +200,24 @@ class KubernetesRegistryServerTest {
                 watches.add(clients.getLast().watch("orders"));
             }
             api.awaitWatches(20);
-            var begun = System.nanoTime();
-            api.put("orders-1", "orders", pods(1));
-            api.put("orders-2", "orders", pods(2));
-            for (var watch : watches) {
-                seen(watch, 200);
-            }
-            assertThat(Duration.ofNanos(System.nanoTime() - begun))
-                    .isLessThan(Duration.ofSeconds(1));
+            // The first pods also wait for classes to be loaded and compiled.
+            addPods(watches, 0);
+
+            assertThat(addPods(watches, 2)).isLessThan(Duration.ofSeconds(1));
         } finally {
             clients.forEach(KubernetesRegistry::close);
         }
+    }
+
+    /** Adds two slices to the present ones; returns the time until all watches have their pods. */
+    private Duration addPods(List<Watch> watches, int slices) throws InterruptedException {
+        var begun = System.nanoTime();
+        api.put("orders-" + slices, "orders", pods(slices));
+        api.put("orders-" + (slices + 1), "orders", pods(slices + 1));
+        for (var watch : watches) {
+            seen(watch, 100 * slices + 200);
+        }
+        return Duration.ofNanos(System.nanoTime() - begun);
     }
 
     /** A full slice: Kubernetes begins another one after 100 pods. */

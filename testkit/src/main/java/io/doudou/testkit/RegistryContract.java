@@ -26,12 +26,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 
 /**
@@ -212,6 +214,8 @@ public abstract class RegistryContract {
     @Test
     void aDeregisteredNodeIsGoneAndTheOthersStay() {
         publish(users(node("a"), node("b")));
+        awaitNodes("usersvc", 2);
+
         withdraw(users(node("a")));
         assertThat(ids(awaitNodes("usersvc", 1))).containsExactly("b");
         withdraw(users(node("b")));
@@ -375,8 +379,14 @@ public abstract class RegistryContract {
 
     /** Waits until the registry returns this total number of nodes, and returns the service. */
     private List<Service> awaitNodes(String name, int nodes) {
-        eventually(() -> assertThat(nodes(registry.lookup(name))).hasSize(nodes));
-        return registry.lookup(name);
+        // Another look-up could have another result, while changes are still arriving.
+        var found = new AtomicReference<List<Service>>(List.of());
+        eventually(
+                () -> {
+                    found.set(registry.lookup(name));
+                    assertThat(nodes(found.get())).hasSize(nodes);
+                });
+        return Objects.requireNonNull(found.get());
     }
 
     /** Reads until a snapshot has the twenty nodes with odd numbers and no others. */

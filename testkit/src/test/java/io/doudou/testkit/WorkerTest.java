@@ -49,6 +49,8 @@ class WorkerTest {
     @AfterEach
     void close() {
         workers.close();
+        // A worker that is still running could write to the log of the next test.
+        Eventually.eventually(() -> workers.statuses().stream().noneMatch(WorkerStatus::isRunning));
         log.close();
     }
 
