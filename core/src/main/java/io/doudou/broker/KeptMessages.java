@@ -23,7 +23,7 @@ public final class KeptMessages implements AutoCloseable {
 
     private final Courier.Office office;
     private final String topic;
-    private final Courier courier;
+    private final Courier dispatcher;
     private volatile boolean isEnding;
 
     /** Whether publishing the last dead letter failed. Confined to the delivering thread. */
@@ -43,14 +43,14 @@ public final class KeptMessages implements AutoCloseable {
         this.topic = topic;
         var grace = terms.queue().isPresent() ? terms.drain() : Duration.ZERO;
         var own = new Courier.Office(this::publishDeadLetter, office.ticker(), office.random());
-        this.courier = new Courier(own, topic, receiver, terms.drain(grace));
+        this.dispatcher = new Courier(own, topic, receiver, terms.drain(grace));
     }
 
     /** Delivers a message; returns true to acknowledge it, false to leave it with the broker. */
     public boolean isProcessed(Message message) {
         isUnpublished = false;
         isRefused = false;
-        return courier.deliver(message) != Outcome.RETURNED && !isUnpublished;
+        return dispatcher.deliver(message) != Outcome.RETURNED && !isUnpublished;
     }
 
     /**
@@ -113,12 +113,12 @@ public final class KeptMessages implements AutoCloseable {
     @Override
     public void close() {
         end();
-        courier.close();
+        dispatcher.close();
     }
 
     /** Like {@link #close()}, but waits at most {@code grace} for the running attempt. */
     public void close(Duration grace) {
         end();
-        courier.close(grace);
+        dispatcher.close(grace);
     }
 }

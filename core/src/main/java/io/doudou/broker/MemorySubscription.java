@@ -18,7 +18,7 @@ final class MemorySubscription implements Subscription {
     private final String topic;
     private final Terms terms;
     private final MessageQueue messageQueue;
-    private final Courier courier;
+    private final Courier dispatcher;
     private final Worker worker;
     private final CountDownLatch drained = new CountDownLatch(1);
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -33,7 +33,7 @@ final class MemorySubscription implements Subscription {
         this.topic = topic;
         this.terms = terms;
         this.messageQueue = messageQueue;
-        this.courier = new Courier(broker.office(), topic, receiver, terms);
+        this.dispatcher = new Courier(broker.office(), topic, receiver, terms);
         this.worker =
                 broker.background()
                         .create("memory-subscription-" + topic, this::work)
@@ -63,7 +63,7 @@ final class MemorySubscription implements Subscription {
         if (isLast && !worker.isCurrent()) {
             awaitDrained();
         }
-        courier.close();
+        dispatcher.close();
     }
 
     private void work() throws InterruptedException {
@@ -74,7 +74,7 @@ final class MemorySubscription implements Subscription {
         }
         var outcome = Outcome.RETURNED;
         try {
-            outcome = courier.deliver(next.get());
+            outcome = dispatcher.deliver(next.get());
         } finally {
             if (outcome == Outcome.RETURNED) {
                 messageQueue.giveBack(next.get());
@@ -104,7 +104,7 @@ final class MemorySubscription implements Subscription {
 
     private void abandon() {
         messageQueue.dropLeftovers(this).ifPresent(this::warn);
-        courier.close(Duration.ZERO);
+        dispatcher.close(Duration.ZERO);
         drained.countDown();
     }
 

@@ -52,12 +52,12 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
 
     /** Calls code that throws when something does not work, such as a query of a database. */
     public static Check ping(String name, Ping ping) {
-        return of(name, surroundings -> ping.ping());
+        return of(name, context -> ping.ping());
     }
 
     /** Opens a connection, and closes it. */
     public static Check tcp(String name, String host, int port) {
-        return of(name, surroundings -> NetworkChecks.connect(host, port));
+        return of(name, context -> NetworkChecks.connect(host, port));
     }
 
     /**
@@ -67,12 +67,12 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
      */
     public static Check http(String name, URI address) {
         var checked = NetworkChecks.checkedHttp(address);
-        return of(name, surroundings -> NetworkChecks.get(checked, surroundings.limit()));
+        return of(name, context -> NetworkChecks.get(checked, context.limit()));
     }
 
     /** Resolves a host name; the JVM caches results for 30 s. */
     public static Check dns(String name, String host) {
-        return of(name, surroundings -> NetworkChecks.resolve(host));
+        return of(name, context -> NetworkChecks.resolve(host));
     }
 
     /** The check {@code registry}: whether the registry responds. */

@@ -10,5 +10,5 @@ public interface Inspection {
      *
      * @throws Exception whose message says what does not work, for the operator
      */
-    void look(Surroundings surroundings) throws Exception;
+    void look(Surroundings context) throws Exception;
 }

@@ -15,8 +15,8 @@ final class RegistryChecks {
      *
      * @throws io.doudou.fault.ServiceException when it does not
      */
-    static void responds(Surroundings surroundings) {
-        surroundings.registry().list();
+    static void responds(Surroundings context) {
+        context.registry().list();
     }
 
     /**
@@ -24,13 +24,13 @@ final class RegistryChecks {
      *
      * @throws IllegalStateException naming those that are missing
      */
-    static void listsOwnNodes(Surroundings surroundings) {
-        if (surroundings.announced().isEmpty()) {
+    static void listsOwnNodes(Surroundings context) {
+        if (context.announced().isEmpty()) {
             throw new IllegalStateException("this program announces no service");
         }
         var lost =
-                surroundings.announced().stream()
-                        .filter(own -> !isFound(own, surroundings))
+                context.announced().stream()
+                        .filter(own -> !isFound(own, context))
                         .map(Service::name)
                         .collect(Collectors.joining(", "));
         if (!lost.isEmpty()) {
@@ -38,9 +38,9 @@ final class RegistryChecks {
         }
     }
 
-    private static boolean isFound(Service own, Surroundings surroundings) {
+    private static boolean isFound(Service own, Surroundings context) {
         var ids =
-                surroundings.registry().lookup(own.name()).stream()
+                context.registry().lookup(own.name()).stream()
                         .flatMap(version -> version.nodes().stream())
                         .map(Node::id)
                         .collect(Collectors.toSet());

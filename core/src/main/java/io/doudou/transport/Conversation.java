@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The side that opened the stream must close it.
  *
  * <pre>{@code
- * try (var talk = transport.open(address, Message.of("count"), Duration.ofSeconds(5))) {
- *     talk.send(Message.of("3"));
- *     talk.end();
- *     for (var next = talk.receive(); next != null; next = talk.receive()) {
+ * try (var stream = transport.open(address, Message.of("count"), Duration.ofSeconds(5))) {
+ *     stream.send(Message.of("3"));
+ *     stream.end();
+ *     for (var next = stream.receive(); next != null; next = stream.receive()) {
  *         print(next.text());
  *     }
  * }

@@ -11,7 +11,7 @@ import java.util.Random;
 
 class CourierTest {
 
-    private final Courier courier =
+    private final Courier dispatcher =
             new Courier(
                     new Courier.Office((_, _) -> {}, Ticker.system(), new Random(1)),
                     "orders",
@@ -19,13 +19,13 @@ class CourierTest {
                     Terms.alone().drain(Duration.ZERO));
 
     private void closeAndGoOn(Delivery delivery) throws InterruptedException {
-        courier.close();
+        dispatcher.close();
         // Gives a wrong interrupt the time to arrive.
         Ticker.system().sleep(Duration.ofMillis(100));
     }
 
     @Test
     void aReceiverThatClosesItsOwnSubscriptionIsNotInterrupted() {
-        assertThat(courier.deliver(Message.of("7"))).isEqualTo(Courier.Outcome.ACKNOWLEDGED);
+        assertThat(dispatcher.deliver(Message.of("7"))).isEqualTo(Courier.Outcome.ACKNOWLEDGED);
     }
 }

@@ -40,12 +40,10 @@ class MergedRegistryTest {
         late.register(Service.of("usersvc", List.of(new Node("own", "http://own", Map.of()))));
         var early = Registry.fixed(Map.of("usersvc", "http://early"));
         try (var both = Registry.merged(List.of(late, early))) {
-            var roster = both.roster();
-            assertThat(roster.sightings())
-                    .extracting(Sighting::node)
-                    .containsExactly("http://early");
+            var view = both.roster();
+            assertThat(view.sightings()).extracting(Sighting::node).containsExactly("http://early");
             isDown = false;
-            assertThat(roster.sightings()).hasSize(3);
+            assertThat(view.sightings()).hasSize(3);
         }
     }
 

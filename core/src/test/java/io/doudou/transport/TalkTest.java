@@ -20,7 +20,7 @@ import java.util.List;
 class TalkTest {
 
     private final RecordingLine line = new RecordingLine();
-    private final Talk talk = new Talk("the talk", line, Ticker.system());
+    private final Talk stream = new Talk("the talk", line, Ticker.system());
 
     /** Records the frames sent; fails once it is cut. */
     private static final class RecordingLine implements Talk.Line {
@@ -54,46 +54,46 @@ class TalkTest {
 
     @Test
     void aLostMessageEndsTheStream() {
-        talk.heard(item(1));
-        talk.heard(item(3));
-        assertThat(talk.receive().text()).isEqualTo("1");
-        assertThatThrownBy(talk::receive)
+        stream.heard(item(1));
+        stream.heard(item(3));
+        assertThat(stream.receive().text()).isEqualTo("1");
+        assertThatThrownBy(stream::receive)
                 .isInstanceOf(Unknown.class)
                 .hasMessage("the talk: the other side sent message 3 after message 1");
         assertThat(line.lost).isEqualTo(1);
-        talk.close();
+        stream.close();
         assertThat(line.frames).containsExactly(new Said.Left());
     }
 
     @Test
     void anEndAfterALostMessageIsAFailure() {
-        talk.heard(item(1));
-        talk.heard(new Said.Done(2));
-        assertThat(talk.receive().text()).isEqualTo("1");
-        assertThatThrownBy(talk::receive).hasMessageContaining("sent 2 messages, of which 1");
+        stream.heard(item(1));
+        stream.heard(new Said.Done(2));
+        assertThat(stream.receive().text()).isEqualTo("1");
+        assertThatThrownBy(stream::receive).hasMessageContaining("sent 2 messages, of which 1");
     }
 
     @Test
     void aPeerThatExceedsTheMessageWindowIsCutOff() {
         for (int i = 1; i <= Talk.WINDOW_MESSAGES + 1; i++) {
-            talk.heard(item(i));
+            stream.heard(item(i));
         }
         for (int i = 1; i <= Talk.WINDOW_MESSAGES; i++) {
-            assertThat(talk.receive().text()).isEqualTo("" + i);
+            assertThat(stream.receive().text()).isEqualTo("" + i);
         }
-        assertThatThrownBy(talk::receive).hasMessageContaining("more than the window allows");
+        assertThatThrownBy(stream::receive).hasMessageContaining("more than the window allows");
     }
 
     @Test
     void aPeerThatExceedsTheByteWindowIsCutOff() {
         var third = Message.of(new byte[Talk.WINDOW_BYTES / 3 + 1]);
         for (int i = 1; i <= 4; i++) {
-            talk.heard(new Said.Item(i, third));
+            stream.heard(new Said.Item(i, third));
         }
         for (int i = 1; i <= 3; i++) {
-            assertThat(talk.receive()).isEqualTo(third);
+            assertThat(stream.receive()).isEqualTo(third);
         }
-        assertThatThrownBy(talk::receive).hasMessageContaining("more than the window allows");
+        assertThatThrownBy(stream::receive).hasMessageContaining("more than the window allows");
     }
 
     @Test
@@ -120,8 +120,8 @@ class TalkTest {
     @Test
     void receivedMessagesAreAcknowledgedInBatches() {
         for (int i = 1; i <= Talk.WINDOW_MESSAGES; i++) {
-            talk.heard(item(i));
-            talk.receive();
+            stream.heard(item(i));
+            stream.receive();
         }
         assertThat(line.frames)
                 .containsExactly(
@@ -131,25 +131,25 @@ class TalkTest {
 
     @Test
     void aBrokenConnectionEndsTheStreamForTheSender() {
-        talk.send(Message.of("1"));
+        stream.send(Message.of("1"));
         line.isBroken = true;
-        assertThatThrownBy(() -> talk.send(Message.of("2")))
+        assertThatThrownBy(() -> stream.send(Message.of("2")))
                 .isInstanceOf(Unknown.class)
                 .hasMessage("the talk: the line is cut");
-        assertThatThrownBy(talk::receive).isInstanceOf(Unknown.class);
+        assertThatThrownBy(stream::receive).isInstanceOf(Unknown.class);
         assertThat(line.lost).isEqualTo(1);
     }
 
     @Test
     void eventsAfterTheEndChangeNothing() {
-        talk.heard(item(1));
-        talk.heard(new Said.Done(1));
-        talk.broken(new Unknown("the connection broke off"));
-        talk.heard(new Said.Left());
-        assertThat(talk.receive().text()).isEqualTo("1");
-        assertThat(talk.receive()).isNull();
-        talk.close();
-        talk.close();
+        stream.heard(item(1));
+        stream.heard(new Said.Done(1));
+        stream.broken(new Unknown("the connection broke off"));
+        stream.heard(new Said.Left());
+        assertThat(stream.receive().text()).isEqualTo("1");
+        assertThat(stream.receive()).isNull();
+        stream.close();
+        stream.close();
         assertThat(line.frames).isEmpty();
         assertThat(line.lost).isZero();
         assertThat(line.closed).isEqualTo(1);
@@ -157,10 +157,10 @@ class TalkTest {
 
     @Test
     void closingEarlyNotifiesThePeerOnce() {
-        talk.end();
-        talk.end();
-        talk.close();
-        talk.close();
+        stream.end();
+        stream.end();
+        stream.close();
+        stream.close();
         assertThat(line.frames).containsExactly(new Said.End(0), new Said.Left());
     }
 }

@@ -21,7 +21,7 @@ record ManagementExtensions(List<Surface> all) {
     }
 
     List<Option<?>> options() {
-        return all.stream().flatMap(surface -> surface.options().stream()).toList();
+        return all.stream().flatMap(extension -> extension.options().stream()).toList();
     }
 
     /**
@@ -33,8 +33,8 @@ record ManagementExtensions(List<Surface> all) {
         var ports = new LinkedHashMap<Option<Integer>, List<Route>>();
         var routes = new ArrayList<Route>();
         var around = new ArrayList<Function<Route, Filter>>();
-        for (var surface : all) {
-            var mount = surface.mount(application);
+        for (var extension : all) {
+            var mount = extension.mount(application);
             var port = mount.port().filter(ownPort -> mayOpenPorts);
             port.ifPresent(ownPort -> ports.put(ownPort.option(), mount.routes()));
             routes.addAll(

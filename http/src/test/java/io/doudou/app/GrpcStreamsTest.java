@@ -56,14 +56,14 @@ class GrpcStreamsTest {
     private final CountDownLatch handlerEnded = new CountDownLatch(1);
     private Application service;
     private Application caller;
-    private ServiceClient talks;
+    private ServiceClient chats;
 
     @BeforeEach
     void start() {
         service = Local.application(Map.of()).serve(routes()).start();
         var address = service.address().replaceFirst("http", "grpc");
         caller = Local.application(Map.of("TALKS", address));
-        talks = caller.client("talks");
+        chats = caller.client("talks");
     }
 
     @AfterEach
@@ -169,22 +169,22 @@ class GrpcStreamsTest {
 
     @Test
     void serverStreamingWorks() {
-        try (var numbers = talks.items(call("Count", "1000"), TEXTS)) {
+        try (var numbers = chats.items(call("Count", "1000"), TEXTS)) {
             for (int i = 1; i <= 1000; i++) {
                 assertThat(numbers.next()).isEqualTo(word("" + i));
             }
             assertThat(numbers.next()).isNull();
         }
-        try (var none = talks.items(call("Count", "0"), TEXTS)) {
+        try (var none = chats.items(call("Count", "0"), TEXTS)) {
             assertThat(none.next()).isNull();
         }
     }
 
     @Test
     void clientStreamingWorks() {
-        var response = talks.json(call("Join", words(MANY, LONG)), TEXTS);
+        var response = chats.json(call("Join", words(MANY, LONG)), TEXTS);
         assertThat(response).isEqualTo(word(LONG.repeat(MANY)));
-        assertThat(talks.json(call("Join", words(0, "")), TEXTS)).isEqualTo(word(""));
+        assertThat(chats.json(call("Join", words(0, "")), TEXTS)).isEqualTo(word(""));
     }
 
     @Test
@@ -197,7 +197,7 @@ class GrpcStreamsTest {
                                 sink.put(word(next));
                             }
                         });
-        try (var responses = talks.items(call("Echo", words), TEXTS)) {
+        try (var responses = chats.items(call("Echo", words), TEXTS)) {
             for (var each : List.of("a", "line\nbreak", "é", LONG)) {
                 toSend.add(each);
                 assertThat(responses.next()).isEqualTo(word(each));
@@ -209,7 +209,7 @@ class GrpcStreamsTest {
 
     @Test
     void aStreamIsRefusedBeforeItBeginsWithTheWholeFault() {
-        assertThatThrownBy(() -> talks.items(call("Count", "never"), TEXTS))
+        assertThatThrownBy(() -> chats.items(call("Count", "never"), TEXTS))
                 .isEqualTo(
                         new Fault(404, "talks.never", "There is no such number.")
                                 .with("said", "never"));
@@ -217,7 +217,7 @@ class GrpcStreamsTest {
 
     @Test
     void aStreamReportsItsFailureAfterItsValues() {
-        try (var numbers = talks.items(call("Count", "2!"), TEXTS)) {
+        try (var numbers = chats.items(call("Count", "2!"), TEXTS)) {
             assertThat(numbers.next()).isEqualTo(word("1"));
             assertThat(numbers.next()).isEqualTo(word("2"));
             var fault = new Fault(409, "talks.enough", "Enough.").with("at", "2!");
@@ -235,14 +235,14 @@ class GrpcStreamsTest {
                                 sink.put(word(LONG));
                             }
                         });
-        assertThatThrownBy(() -> talks.json(call("Join", endless), TEXTS))
+        assertThatThrownBy(() -> chats.json(call("Join", endless), TEXTS))
                 .isEqualTo(new Fault(403, "talks.stopped", "No more."));
         expectAnotherCall();
     }
 
     @Test
     void aSlowReaderSlowsTheSenderAndClosingEndsTheStream() throws Exception {
-        try (var words = talks.items(call("Flood", ""), TEXTS)) {
+        try (var words = chats.items(call("Flood", ""), TEXTS)) {
             assertThat(words.next()).isEqualTo(word(LONG));
             expectStalled();
         }
@@ -252,7 +252,7 @@ class GrpcStreamsTest {
 
     @Test
     void aSenderIsSlowedByAReceiverThatDoesNotRead() throws Exception {
-        try (var responses = talks.items(call("Echo", Source.from(this::putForEver)), TEXTS)) {
+        try (var responses = chats.items(call("Echo", Source.from(this::putForEver)), TEXTS)) {
             assertThat(responses.next()).isEqualTo(word(LONG));
             expectStalled();
         }
@@ -279,7 +279,7 @@ class GrpcStreamsTest {
                             sink.put(word("a"));
                             new CountDownLatch(1).await();
                         });
-        try (var responses = talks.items(call("Echo", silent), TEXTS)) {
+        try (var responses = chats.items(call("Echo", silent), TEXTS)) {
             assertThat(responses.next()).isEqualTo(word("a"));
             assertThatThrownBy(responses::next).isInstanceOf(ServiceException.class);
             return true;
@@ -299,7 +299,7 @@ class GrpcStreamsTest {
     }
 
     private void expectAnotherCall() {
-        try (var numbers = talks.items(call("Count", "1"), TEXTS)) {
+        try (var numbers = chats.items(call("Count", "1"), TEXTS)) {
             assertThat(numbers.next()).isEqualTo(word("1"));
             assertThat(numbers.next()).isNull();
         }

@@ -84,10 +84,10 @@ public final class Management implements Surface {
         var service = nameOf(application);
         var documents = new Documents(application);
         var config = new ConfigPage(application);
-        var roster = application.roster();
+        var registryView = application.roster();
         var prometheus =
-                new Prometheus(metrics, roster, application::workers, application::figures);
-        var registry = new RegistryPage(roster, application::ready, ticker);
+                new Prometheus(metrics, registryView, application::workers, application::figures);
+        var registry = new RegistryPage(registryView, application::ready, ticker);
         var guarded =
                 Stream.of(
                         get("GetIndex", "/", Assets.page("index.html", service)),

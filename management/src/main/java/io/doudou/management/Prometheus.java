@@ -35,7 +35,7 @@ final class Prometheus implements Handler {
     private static final Logger LOG = System.getLogger(Prometheus.class.getName());
 
     private final RequestMetrics requests;
-    private final Roster roster;
+    private final Roster registryView;
     private final Supplier<List<WorkerStatus>> workers;
     private final Supplier<List<Figure>> figures;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
@@ -45,11 +45,11 @@ final class Prometheus implements Handler {
 
     Prometheus(
             RequestMetrics requests,
-            Roster roster,
+            Roster registryView,
             Supplier<List<WorkerStatus>> workers,
             Supplier<List<Figure>> figures) {
         this.requests = requests;
-        this.roster = roster;
+        this.registryView = registryView;
         this.workers = workers;
         this.figures = figures;
     }
@@ -82,7 +82,7 @@ final class Prometheus implements Handler {
      */
     private String registryText() {
         try {
-            return MetricsText.of(roster.figures());
+            return MetricsText.of(registryView.figures());
         } catch (ServiceException | IllegalStateException failure) {
             LOG.log(Level.DEBUG, "cannot read the metrics of the registry", failure);
             return "";

@@ -21,7 +21,7 @@ final class RegistryPage {
     /** The most watchers, because each needs a connection and a thread that mostly sleeps. */
     static final int WATCHERS_MAX = 64;
 
-    private final Roster roster;
+    private final Roster registryView;
     private final BooleanSupplier isOpen;
     private final Ticker ticker;
     private final Semaphore watcherPermits = new Semaphore(WATCHERS_MAX);
@@ -31,8 +31,8 @@ final class RegistryPage {
     /**
      * @param isOpen false when the application stops, which ends all event streams
      */
-    RegistryPage(Roster roster, BooleanSupplier isOpen, Ticker ticker) {
-        this.roster = roster;
+    RegistryPage(Roster registryView, BooleanSupplier isOpen, Ticker ticker) {
+        this.registryView = registryView;
         this.isOpen = isOpen;
         this.ticker = ticker;
     }
@@ -63,7 +63,7 @@ final class RegistryPage {
         var nowNanos = ticker.nanos();
         var known = last;
         if (known == null || nowNanos - lastNanos >= RegistryEvents.POLL_INTERVAL.toNanos()) {
-            known = RegistrySnapshot.of(roster, ticker.now());
+            known = RegistrySnapshot.of(registryView, ticker.now());
             last = known;
             lastNanos = nowNanos;
         }

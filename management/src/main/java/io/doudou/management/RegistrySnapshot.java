@@ -44,8 +44,8 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
     }
 
     /** Reads the registry view; blocks and fails as that does. */
-    static RegistrySnapshot of(Roster roster, Instant at) {
-        return new RegistrySnapshot(at, roster.sightings(), roster.figures());
+    static RegistrySnapshot of(Roster registryView, Instant at) {
+        return new RegistrySnapshot(at, registryView.sightings(), registryView.figures());
     }
 
     /** The whole document, for programs. */
@@ -69,17 +69,17 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
         return Map.of("figures", figures.stream().map(RegistrySnapshot::figure).toList());
     }
 
-    private Map<String, Object> node(Sighting sighting) {
-        var details = sighting.details();
+    private Map<String, Object> node(Sighting state) {
+        var details = state.details();
         var tree = new LinkedHashMap<String, Object>();
-        tree.put("service", sighting.service());
-        tree.put("node", sighting.node());
-        tree.put("address", sighting.address());
+        tree.put("service", state.service());
+        tree.put("node", state.node());
+        tree.put("address", state.address());
         var pagesPort = details.getOrDefault(Sighting.PAGES_PORT, "");
         if (PORT.matcher(pagesPort).matches()) {
-            tree.put("pages", pages(sighting.address(), pagesPort));
+            tree.put("pages", pages(state.address(), pagesPort));
         }
-        tree.put("status", statusName(sighting.status()));
+        tree.put("status", statusName(state.status()));
         uptime(details.get(Sighting.REGISTERED))
                 .ifPresent(uptime -> tree.put("uptimeSeconds", uptime.toSeconds()));
         for (var name :

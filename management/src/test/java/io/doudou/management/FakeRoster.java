@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A registry view that is set by the test. Thread-safe. */
 final class FakeRoster implements Roster {
 
-    private final Map<String, Sighting> sightings = new LinkedHashMap<>();
+    private final Map<String, Sighting> states = new LinkedHashMap<>();
     private final List<Figure> figures = new ArrayList<>();
     private String problem = "";
 
@@ -37,12 +37,12 @@ final class FakeRoster implements Roster {
                         Sighting.NOTE, "{\"zone\":\"b\"}"));
     }
 
-    synchronized void put(Sighting sighting) {
-        sightings.put(sighting.node(), sighting);
+    synchronized void put(Sighting state) {
+        states.put(state.node(), state);
     }
 
     synchronized void remove(String node) {
-        sightings.remove(node);
+        states.remove(node);
     }
 
     synchronized void setMetrics(Figure... now) {
@@ -61,7 +61,7 @@ final class FakeRoster implements Roster {
         if (!problem.isEmpty()) {
             throw new Unreachable(problem);
         }
-        return List.copyOf(sightings.values());
+        return List.copyOf(states.values());
     }
 
     @Override

@@ -25,10 +25,10 @@ final class ManagementFixture implements AutoCloseable {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final Application application;
-    private final FakeRoster roster;
+    private final FakeRoster view;
 
-    ManagementFixture(FakeRoster roster, Ticker ticker) {
-        this.roster = roster;
+    ManagementFixture(FakeRoster view, Ticker ticker) {
+        this.view = view;
         var routes = Routes.of("pages", UserService.class);
         for (var route : new Management(ticker).mount(new View()).routes()) {
             routes = routes.route(route);
@@ -89,7 +89,7 @@ final class ManagementFixture implements AutoCloseable {
 
         @Override
         public Roster roster() {
-            return roster;
+            return view;
         }
 
         @Override

@@ -28,22 +28,22 @@ class RegistryBrowserTest {
 
     private static final Path PICTURES = Path.of("target/pages");
 
-    private final FakeRoster roster = new FakeRoster();
+    private final FakeRoster view = new FakeRoster();
     @AutoClose private ManagementFixture pages;
     @AutoClose private Browser browser;
 
     @BeforeAll
     void open(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
-        pages = new ManagementFixture(roster, Ticker.system());
+        pages = new ManagementFixture(view, Ticker.system());
     }
 
     @Test
     void aNodeThatDiesChangesItsRowWithoutAReload() throws Exception {
         for (int i = 1; i <= 3; i++) {
-            roster.put(FakeRoster.node("usersvc", "users-" + i, Status.ALIVE));
+            view.put(FakeRoster.node("usersvc", "users-" + i, Status.ALIVE));
         }
-        roster.setMetrics(
+        view.setMetrics(
                 Figure.gauge("doudou_gossip_health_score", "How much this node doubts itself.", 0),
                 Figure.counter("doudou_gossip_suspicions_total", "Suspicions.", 12),
                 Figure.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1234567)
@@ -57,18 +57,18 @@ class RegistryBrowserTest {
                 .contains("3 nodes · 3 up", "java 25.0.3", "{\"zone\":\"b\"}", "ada")
                 .contains("Own health score");
 
-        roster.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
+        view.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
         awaitRow("users-2", "suspect");
         awaitRow("users-1", "up");
-        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
+        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
         browser.await("!!document.querySelector('#health .unwell')");
         browser.screenshot(PICTURES.resolve("registry.png"));
         browser.preferDark(true);
         browser.screenshot(PICTURES.resolve("registry-dark.png"));
         browser.preferDark(false);
 
-        roster.put(FakeRoster.node("usersvc", "users-2", Status.DEAD));
-        roster.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
+        view.put(FakeRoster.node("usersvc", "users-2", Status.DEAD));
+        view.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
         awaitRow("users-2", "dead");
         awaitRow("users-3", "left");
         browser.resize(390, 844);
@@ -78,14 +78,14 @@ class RegistryBrowserTest {
                 .isEqualTo("true");
         browser.resize(1280, 1400);
 
-        roster.remove("users-2");
+        view.remove("users-2");
         browser.await("document.querySelectorAll('#nodes tr').length === 2");
         assertThat(browser.eval("window.neverReloaded")).isEqualTo("true");
     }
 
     @Test
     void aRowOpensTheDocumentationOfItsNode() throws Exception {
-        roster.put(FakeRoster.node("linksvc", "link-1", Status.ALIVE));
+        view.put(FakeRoster.node("linksvc", "link-1", Status.ALIVE));
         browser.open(pages.address() + "registry");
         awaitRow("link-1", "up");
         assertThat(browser.eval("[...document.links].map(link => link.href).join(' ')"))
@@ -99,13 +99,13 @@ class RegistryBrowserTest {
                         + ".dispatchEvent(new MouseEvent('click', {bubbles: true}))");
         assertThat(browser.eval("window.opened.join()"))
                 .isEqualTo("http://10.0.0.5:6060/api/go-doudou/doc _blank noopener noreferrer");
-        roster.remove("link-1");
+        view.remove("link-1");
     }
 
     @Test
     void textFromOtherNodesIsEscaped() throws Exception {
         var evil = "<script>window.evil=1</script><img src=x onerror=\"window.evil=1\">";
-        roster.put(
+        view.put(
                 new Sighting(
                         evil,
                         evil,
@@ -115,8 +115,7 @@ class RegistryBrowserTest {
                                 Sighting.REGISTERED, evil,
                                 Sighting.RUNTIME, evil,
                                 Sighting.NOTE, "</td></tr></table>" + evil)));
-        roster.setMetrics(
-                Figure.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
+        view.setMetrics(Figure.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
         browser.open(pages.address() + "registry");
         browser.await("document.body.innerText.includes('window.evil')");
         assertThat(browser.eval("document.querySelectorAll('main script, main img').length"))
@@ -124,7 +123,7 @@ class RegistryBrowserTest {
         assertThat(browser.eval("[...document.links].filter(l => /^java/.test(l.href)).length"))
                 .isEqualTo("0");
         assertThat(browser.eval("window.evil")).isEqualTo("undefined");
-        roster.remove(evil);
+        view.remove(evil);
     }
 
     @Test

@@ -27,12 +27,12 @@ class RegistryEventsTest {
     private static final Duration ALWAYS = Duration.ofDays(1);
 
     private final SkippingTicker ticker = new SkippingTicker();
-    private final FakeRoster roster = new FakeRoster();
+    private final FakeRoster view = new FakeRoster();
     private final AtomicInteger closed = new AtomicInteger();
     private Duration openUntil = ALWAYS;
     private final InputStream events =
             new RegistryEvents(
-                    () -> RegistrySnapshot.of(roster, ticker.now()),
+                    () -> RegistrySnapshot.of(view, ticker.now()),
                     ticker,
                     () -> ticker.passed.compareTo(openUntil) < 0,
                     closed::incrementAndGet);
@@ -46,8 +46,8 @@ class RegistryEventsTest {
 
     @Test
     void theFirstEventsHaveTheFullState() throws Exception {
-        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+        view.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
         assertThat(next())
                 .startsWith("retry: 1000\nevent: nodes\ndata: {\"at\":\"2026-01-01T00:00:00Z\",")
                 .contains("\"status\":\"up\"", "\"uptimeSeconds\":121")
@@ -62,17 +62,17 @@ class RegistryEventsTest {
 
     @Test
     void onlyWhatChangedIsSentAgain() throws Exception {
-        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+        view.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
         next();
-        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 1));
+        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 1));
         assertThat(next()).startsWith("event: figures").doesNotContain("event: nodes");
-        roster.put(FakeRoster.node("usersvc", "users-1", Status.SUSPECT));
+        view.put(FakeRoster.node("usersvc", "users-1", Status.SUSPECT));
         assertThat(next())
                 .startsWith("event: nodes")
                 .contains("\"status\":\"suspect\"")
                 .doesNotContain("event: figures");
-        roster.remove("users-1");
+        view.remove("users-1");
         assertThat(next()).contains("\"nodes\":[]");
         assertThat(ticker.passed).isEqualTo(RegistryEvents.POLL_INTERVAL.multipliedBy(3));
     }
@@ -87,17 +87,17 @@ class RegistryEventsTest {
 
     @Test
     void aRegistryOutageAndItsRecoveryAreSentOnce() throws Exception {
-        roster.failWith("no connection to 10.0.0.9");
+        view.failWith("no connection to 10.0.0.9");
         assertThat(next()).contains("event: problem").contains("no connection to 10.0.0.9");
         assertThat(next()).isEqualTo(":\n\n");
-        roster.failWith("");
+        view.failWith("");
         assertThat(next()).contains("event: nodes");
     }
 
     @Test
     void aLineBreakFromAnotherMachineEndsNoEvent() throws Exception {
         var name = "x\n\nevent: nodes\ndata: {}\r\n\n";
-        roster.put(new Sighting(name, "n", "", Status.ALIVE, Map.of()));
+        view.put(new Sighting(name, "n", "", Status.ALIVE, Map.of()));
         assertThat(next().lines().filter(line -> line.startsWith("event:")))
                 .containsExactly("event: nodes");
     }

@@ -32,7 +32,7 @@ class RegistryPageTest {
     private static final Path GOLDEN =
             Path.of("src/test/resources/io/doudou/management/registry.json");
 
-    private final FakeRoster roster = new FakeRoster();
+    private final FakeRoster view = new FakeRoster();
 
     @Test
     void aMetricThatJsonCannotExpressIsNull() {
@@ -46,21 +46,21 @@ class RegistryPageTest {
 
     @Test
     void programsReadAllThatThePageShows() throws Exception {
-        roster.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
-        roster.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
-        roster.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
-        roster.put(new Sighting("", "<script>alert(1)</script>", "", Status.DEAD, Map.of()));
-        roster.put(
+        view.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
+        view.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
+        view.put(FakeRoster.node("usersvc", "users-3", Status.LEFT));
+        view.put(new Sighting("", "<script>alert(1)</script>", "", Status.DEAD, Map.of()));
+        view.put(
                 new Sighting(
                         "gosvc",
                         "wrong-clock",
                         "javascript:alert(1)",
                         Status.ALIVE,
                         Map.of(Sighting.REGISTERED, "yesterday")));
-        roster.setMetrics(
+        view.setMetrics(
                 Figure.gauge("doudou_gossip_members", "Members.", 2).labelled("state", "alive", 2),
                 Figure.counter("doudou_gossip_probe_seconds_total", "Round trips.", 0.25));
-        try (var pages = new ManagementFixture(roster, new ManualTicker())) {
+        try (var pages = new ManagementFixture(view, new ManualTicker())) {
             var response = pages.get("registry.json");
             assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
             assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
@@ -75,28 +75,28 @@ class RegistryPageTest {
     @Test
     void theRegistryIsReadAtMostOnceASecond() throws Exception {
         var ticker = new ManualTicker();
-        try (var pages = new ManagementFixture(roster, ticker)) {
+        try (var pages = new ManagementFixture(view, ticker)) {
             for (int i = 0; i < 5; i++) {
                 pages.get("registry.json");
             }
-            assertThat(roster.reads).hasValue(1);
+            assertThat(view.reads).hasValue(1);
             ticker.advance(RegistryEvents.POLL_INTERVAL);
             pages.get("registry.json");
-            assertThat(roster.reads).hasValue(2);
+            assertThat(view.reads).hasValue(2);
         }
     }
 
     @Test
     void registryMetricsAreAmongTheMetrics() throws Exception {
-        roster.setMetrics(Figure.gauge("doudou_gossip_health_score", "How well it is.", 3));
-        try (var pages = new ManagementFixture(roster, Ticker.system())) {
+        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "How well it is.", 3));
+        try (var pages = new ManagementFixture(view, Ticker.system())) {
             var text = pages.get("prometheus").body();
             assertThat(text.lines())
                     .contains(
                             "# HELP doudou_gossip_health_score How well it is.",
                             "# TYPE doudou_gossip_health_score gauge",
                             "doudou_gossip_health_score 3");
-            roster.failWith("no connection");
+            view.failWith("no connection");
             var without = pages.get("prometheus");
             assertThat(without.statusCode()).isEqualTo(200);
             assertThat(without.body()).contains("jvm_").doesNotContain("doudou_gossip_");
@@ -106,7 +106,7 @@ class RegistryPageTest {
     @Test
     void theNumberOfWatchersIsLimited() throws Exception {
         var watchers = new ArrayList<InputStream>();
-        try (var pages = new ManagementFixture(roster, Ticker.system());
+        try (var pages = new ManagementFixture(view, Ticker.system());
                 var client = HttpClient.newHttpClient()) {
             for (int i = 0; i < RegistryPage.WATCHERS_MAX; i++) {
                 watchers.add(watch(client, pages.address()));

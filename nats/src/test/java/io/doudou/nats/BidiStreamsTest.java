@@ -63,14 +63,14 @@ class BidiStreamsTest {
         try (var transport = transport();
                 var other = transport();
                 var arrivals = transport.listen("", echo);
-                var talk = other.open(arrivals.address(), OPENING, LONG)) {
-            talk.send(Message.of("1"));
-            assertThat(talk.receive().text()).isEqualTo("1");
+                var stream = other.open(arrivals.address(), OPENING, LONG)) {
+            stream.send(Message.of("1"));
+            assertThat(stream.receive().text()).isEqualTo("1");
             server.kill();
-            assertThatThrownBy(talk::receive)
+            assertThatThrownBy(stream::receive)
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("NATS broke off");
-            assertThatThrownBy(() -> talk.send(OPENING)).isInstanceOf(Unknown.class);
+            assertThatThrownBy(() -> stream.send(OPENING)).isInstanceOf(Unknown.class);
             echo.left().await();
             var began = Ticker.system().nanos();
             assertThatThrownBy(() -> other.open(arrivals.address(), OPENING, SHORT))
@@ -127,9 +127,9 @@ class BidiStreamsTest {
                                     raw(message.getReplyTo(), NatsTransport.OPENED, inbox));
             answerer.createDispatcher(opens).subscribe("raw");
             answerer.flush(LONG);
-            try (var talk = transport.open("raw", OPENING, LONG)) {
+            try (var stream = transport.open("raw", OPENING, LONG)) {
                 answerer.close();
-                assertThatThrownBy(talk::receive)
+                assertThatThrownBy(stream::receive)
                         .isInstanceOf(Unknown.class)
                         .hasMessageContaining("is gone");
             }
@@ -142,7 +142,7 @@ class BidiStreamsTest {
         var rawClient = server.connect();
         try (var transport = transport();
                 var arrivals = transport.listen("", echo);
-                var talk = transport.open(arrivals.address(), OPENING, LONG)) {
+                var stream = transport.open(arrivals.address(), OPENING, LONG)) {
             var inbox = rawClient.createInbox();
             rawClient.subscribe(inbox);
             var opened =
@@ -152,8 +152,8 @@ class BidiStreamsTest {
                 rawClient.publish(raw(peerSubject, "Doudou-Said", frame));
             }
             echo.left().await();
-            talk.send(Message.of("1"));
-            assertThat(talk.receive().text()).isEqualTo("1");
+            stream.send(Message.of("1"));
+            assertThat(stream.receive().text()).isEqualTo("1");
         } finally {
             rawClient.close();
         }
@@ -165,8 +165,8 @@ class BidiStreamsTest {
         server = NatsServer.start("max_payload: 10KB");
         try (var transport = transport();
                 var arrivals = transport.listen("", new Echo());
-                var talk = transport.open(arrivals.address(), OPENING, LONG)) {
-            assertThatThrownBy(() -> talk.send(Message.of(new byte[20_000])))
+                var stream = transport.open(arrivals.address(), OPENING, LONG)) {
+            assertThatThrownBy(() -> stream.send(Message.of(new byte[20_000])))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("max_payload");
         }

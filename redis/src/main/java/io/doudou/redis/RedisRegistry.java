@@ -178,11 +178,11 @@ public final class RedisRegistry implements Registry {
 
     @Override
     public Roster roster() {
-        var viewRoster = Roster.of(view);
+        var statuses = Roster.of(view);
         return new Roster() {
             @Override
             public List<Sighting> sightings() {
-                return viewRoster.sightings();
+                return statuses.sightings();
             }
 
             @Override

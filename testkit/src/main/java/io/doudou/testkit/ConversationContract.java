@@ -106,13 +106,13 @@ public abstract class ConversationContract {
     }
 
     /** The next message, which must exist. */
-    private static Message next(Conversation conversation) {
-        return Objects.requireNonNull(conversation.receive(), "the end");
+    private static Message next(Conversation stream) {
+        return Objects.requireNonNull(stream.receive(), "the end");
     }
 
-    private static List<String> rest(Conversation conversation) {
+    private static List<String> rest(Conversation stream) {
         var texts = new ArrayList<String>();
-        for (var next = conversation.receive(); next != null; next = conversation.receive()) {
+        for (var next = stream.receive(); next != null; next = stream.receive()) {
             texts.add(next.text());
         }
         return texts;
@@ -122,14 +122,14 @@ public abstract class ConversationContract {
     void eachMessageGetsAResponseBeforeTheNextIsSent() {
         var handler = ScriptedHandler.of(ConversationContract::echo);
         try (var arrivals = transport.listen("", handler);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             for (int i = 0; i < 10; i++) {
-                assertThat(talk.send(Message.of("ping " + i))).isTrue();
-                assertThat(next(talk).text()).isEqualTo("re: ping " + i);
+                assertThat(stream.send(Message.of("ping " + i))).isTrue();
+                assertThat(next(stream).text()).isEqualTo("re: ping " + i);
             }
-            talk.end();
-            assertThat(talk.receive()).isNull();
-            assertThat(talk.receive()).isNull();
+            stream.end();
+            assertThat(stream.receive()).isNull();
+            assertThat(stream.receive()).isNull();
             assertThat(handler.openings().element().header("about")).hasValue("tests");
         }
     }
@@ -145,10 +145,10 @@ public abstract class ConversationContract {
                 };
         try (var arrivals = listen(count)) {
             for (var to : List.of(3, 0)) {
-                try (var talk = open(arrivals)) {
-                    talk.send(Message.of("" + to));
-                    talk.end();
-                    assertThat(rest(talk)).isEqualTo(List.of("1", "2", "3").subList(0, to));
+                try (var stream = open(arrivals)) {
+                    stream.send(Message.of("" + to));
+                    stream.end();
+                    assertThat(rest(stream)).isEqualTo(List.of("1", "2", "3").subList(0, to));
                 }
             }
         }
@@ -163,12 +163,12 @@ public abstract class ConversationContract {
                 };
         try (var arrivals = listen(sum)) {
             for (var count : List.of(1000, 0)) {
-                try (var talk = open(arrivals)) {
+                try (var stream = open(arrivals)) {
                     for (int i = 1; i <= count; i++) {
-                        talk.send(Message.of("" + i));
+                        stream.send(Message.of("" + i));
                     }
-                    talk.end();
-                    assertThat(rest(talk)).containsExactly("" + count * (count + 1) / 2);
+                    stream.end();
+                    assertThat(rest(stream)).containsExactly("" + count * (count + 1) / 2);
                 }
             }
         }
@@ -185,17 +185,17 @@ public abstract class ConversationContract {
         var large = new byte[Message.BODY_BYTES_MAX];
         large[large.length - 1] = 7;
         try (var arrivals = listen(back);
-                var talk = open(arrivals)) {
-            talk.send(Message.of(Map.of("Name", "ü, \"x\""), new byte[] {0, 127, -128}));
-            talk.send(Message.of(""));
-            talk.send(Message.of(large));
-            talk.end();
-            var first = next(talk);
+                var stream = open(arrivals)) {
+            stream.send(Message.of(Map.of("Name", "ü, \"x\""), new byte[] {0, 127, -128}));
+            stream.send(Message.of(""));
+            stream.send(Message.of(large));
+            stream.end();
+            var first = next(stream);
             assertThat(first.header("name")).hasValue("ü, \"x\"");
             assertThat(first.body()).containsExactly(0, 127, -128);
-            assertThat(next(talk).body()).isEmpty();
-            assertThat(next(talk).body()).isEqualTo(large);
-            assertThat(talk.receive()).isNull();
+            assertThat(next(stream).body()).isEmpty();
+            assertThat(next(stream).body()).isEqualTo(large);
+            assertThat(stream.receive()).isNull();
         }
     }
 
@@ -203,21 +203,21 @@ public abstract class ConversationContract {
     void messagesStayInOrderWhateverTheirSize() throws Exception {
         try (var arrivals = listen(ConversationContract::echo);
                 var threads = Executors.newVirtualThreadPerTaskExecutor();
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             var padding = "x".repeat(10_000);
             var sent =
                     threads.submit(
                             () -> {
                                 for (int i = 0; i < 10_000; i++) {
-                                    talk.send(Message.of(i + (i % 100 == 0 ? padding : "")));
+                                    stream.send(Message.of(i + (i % 100 == 0 ? padding : "")));
                                 }
-                                talk.end();
+                                stream.end();
                                 return true;
                             });
             for (int i = 0; i < 10_000; i++) {
-                assertThat(next(talk).text().replace("x", "")).isEqualTo("re: " + i);
+                assertThat(next(stream).text().replace("x", "")).isEqualTo("re: " + i);
             }
-            assertThat(talk.receive()).isNull();
+            assertThat(stream.receive()).isNull();
             assertThat(sent.get()).isTrue();
         }
     }
@@ -232,28 +232,28 @@ public abstract class ConversationContract {
                     }
                 };
         try (var arrivals = listen(maker);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             var deadline = CallScope.NONE.within(SHORT, Ticker.system());
             for (int i = 1; i <= 3 * Talk.WINDOW_MESSAGES; i++) {
-                assertThat(next(talk).text()).isEqualTo("" + i);
+                assertThat(next(stream).text()).isEqualTo("" + i);
             }
             assertThat(made.get()).isLessThanOrEqualTo(4 * Talk.WINDOW_MESSAGES + 1);
             // In the other direction, no side receives at all.
-            assertThatThrownBy(() -> deadline.call(() -> fill(talk, new byte[10])))
+            assertThatThrownBy(() -> deadline.call(() -> fill(stream, new byte[10])))
                     .isInstanceOf(Cancelled.class);
         }
         try (var arrivals = listen(ConversationContract::await);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             var deadline = CallScope.NONE.within(SHORT, Ticker.system());
             var large = new byte[Talk.WINDOW_BYTES];
-            assertThat(talk.send(Message.of(large))).isTrue();
-            assertThatThrownBy(() -> deadline.call(() -> talk.send(Message.of("small"))))
+            assertThat(stream.send(Message.of(large))).isTrue();
+            assertThatThrownBy(() -> deadline.call(() -> stream.send(Message.of("small"))))
                     .isInstanceOf(Cancelled.class);
         }
     }
 
-    private static boolean fill(Conversation talk, byte[] body) {
-        while (talk.send(Message.of(body))) {
+    private static boolean fill(Conversation stream, byte[] body) {
+        while (stream.send(Message.of(body))) {
             // Sends until the window is full.
         }
         return true;
@@ -277,13 +277,14 @@ public abstract class ConversationContract {
                     }
                 };
         try (var arrivals = listen(waiting)) {
-            var talk = open(arrivals);
+            var stream = open(arrivals);
             began.await();
-            talk.close();
-            talk.close();
+            stream.close();
+            stream.close();
             interrupted.await();
-            assertThatThrownBy(talk::receive).isInstanceOf(IllegalStateException.class);
-            assertThatThrownBy(() -> talk.send(OPENING)).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(stream::receive).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> stream.send(OPENING))
+                    .isInstanceOf(IllegalStateException.class);
         }
     }
 
@@ -295,12 +296,12 @@ public abstract class ConversationContract {
                     caller.close();
                 };
         try (var arrivals = listen(leaving);
-                var talk = open(arrivals)) {
-            assertThat(next(talk).text()).isEqualTo("1");
-            assertThatThrownBy(talk::receive)
+                var stream = open(arrivals)) {
+            assertThat(next(stream).text()).isEqualTo("1");
+            assertThatThrownBy(stream::receive)
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining(arrivals.address());
-            assertThatThrownBy(() -> talk.send(OPENING)).isInstanceOf(Unknown.class);
+            assertThatThrownBy(() -> stream.send(OPENING)).isInstanceOf(Unknown.class);
         }
     }
 
@@ -312,12 +313,12 @@ public abstract class ConversationContract {
                     throw new IllegalStateException("out of paper");
                 };
         try (var arrivals = listen(broken);
-                var talk = open(arrivals)) {
-            assertThat(next(talk).text()).isEqualTo("1");
-            assertThatThrownBy(talk::receive)
+                var stream = open(arrivals)) {
+            assertThat(next(stream).text()).isEqualTo("1");
+            assertThatThrownBy(stream::receive)
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("out of paper");
-            assertThatThrownBy(talk::receive).isInstanceOf(Unknown.class);
+            assertThatThrownBy(stream::receive).isInstanceOf(Unknown.class);
         }
     }
 
@@ -329,22 +330,22 @@ public abstract class ConversationContract {
                     caller.send(Message.of("only " + next.text()));
                 };
         try (var arrivals = listen(first);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             var sent = 0;
-            while (talk.send(Message.of("" + sent))) {
+            while (stream.send(Message.of("" + sent))) {
                 sent++;
             }
             assertThat(sent).isPositive();
-            assertThat(next(talk).text()).isEqualTo("only 0");
-            assertThat(talk.receive()).isNull();
+            assertThat(next(stream).text()).isEqualTo("only 0");
+            assertThat(stream.receive()).isNull();
         }
     }
 
     @Test
     void aHandlerForCallsOnlyRefusesStreams() {
         try (var arrivals = transport.listen("", request -> request);
-                var talk = open(arrivals)) {
-            assertThatThrownBy(talk::receive)
+                var stream = open(arrivals)) {
+            assertThatThrownBy(stream::receive)
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("only calls");
         }
@@ -363,9 +364,9 @@ public abstract class ConversationContract {
     void aThreadThatIsInterruptedWaitsNoLonger() throws Exception {
         var failure = new AtomicReference<Throwable>();
         try (var arrivals = listen(ConversationContract::await);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             var reader =
-                    Thread.startVirtualThread(() -> failure.set(catchThrowable(talk::receive)));
+                    Thread.startVirtualThread(() -> failure.set(catchThrowable(stream::receive)));
             reader.interrupt();
             reader.join();
             assertThat(failure.get()).isInstanceOf(Cancelled.class);
@@ -401,23 +402,23 @@ public abstract class ConversationContract {
                     caller.send(Message.of("all"));
                 };
         try (var arrivals = listen(slow);
-                var talk = open(arrivals)) {
+                var stream = open(arrivals)) {
             events.take();
             assertThat(arrivals.drain(SHORT)).isFalse();
             assertThatThrownBy(() -> open(arrivals)).isInstanceOf(Unreachable.class);
-            talk.send(Message.of("1"));
-            talk.end();
+            stream.send(Message.of("1"));
+            stream.end();
             assertThat(arrivals.drain(LONG)).isTrue();
-            assertThat(rest(talk)).containsExactly("all");
+            assertThat(rest(stream)).containsExactly("all");
         }
     }
 
     @Test
     void closingTheListenerEndsItsStreams() {
         var arrivals = listen(ConversationContract::await);
-        try (var talk = open(arrivals)) {
+        try (var stream = open(arrivals)) {
             arrivals.close();
-            assertThatThrownBy(talk::receive).isInstanceOf(Unknown.class);
+            assertThatThrownBy(stream::receive).isInstanceOf(Unknown.class);
         }
     }
 }

@@ -35,6 +35,10 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
     private static final String RETIRED =
             "Carrier|Conversation|Courier|Desk|Mailbox|Roster|Sighting|Surface|Surroundings|Talk";
 
+    /** The same as names of variables, except the JDK's carrier threads and a desk in a test. */
+    private static final String RETIRED_VARIABLES =
+            "(?=[a-z])(?i:(?!Carrier|Desk)(?:Patience|" + RETIRED + "))";
+
     /** Released types and their implementations keep their names; so does a term of the JDK. */
     private static final String ALLOWED =
             "Carrier|Conversation|ConversationContract|Courier|Roster|ClusterRoster|MdnsRoster"
@@ -49,6 +53,12 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
                             MAIN,
                             "Name it with a standard term: connection, stream, dispatcher, queue,"
                                     + " registry view, node status, extension, context."),
+                    ban(
+                            "(?:\\bvar|\\b[A-Z]\\w+|\\w>+) (%ss?) ?[=;,):]"
+                                    .formatted(RETIRED_VARIABLES),
+                            MAIN.or(TEST),
+                            "Name the variable with a standard term: stream, dispatcher, queue,"
+                                    + " view, state, extension, context, timeout."),
                     ban(
                             TYPE + " +(\\w*(?:Impl|Utils?|Manager|Helper)\\b)",
                             JAVA,

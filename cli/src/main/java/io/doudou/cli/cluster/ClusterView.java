@@ -56,8 +56,8 @@ public record ClusterView(Seed seenBy, Instant at, Dialect dialect, List<Cluster
 
     private static ClusterMember member(NodeState state, Dialect dialect) {
         var host = dialect.text(state.address().host());
-        var sighting = MemberSighting.of(state.name(), host, state.status(), state.meta());
+        var described = MemberSighting.of(state.name(), host, state.status(), state.meta());
         return new ClusterMember(
-                sighting, new Seed(host, state.address().port()), state.incarnation());
+                described, new Seed(host, state.address().port()), state.incarnation());
     }
 }

@@ -44,12 +44,12 @@ public final class MemberChanges {
     }
 
     private static String line(String label, ClusterMember member) {
-        var sighting = member.state();
+        var state = member.state();
         return Stream.of(
                         label + " ".repeat(LABEL_WIDTH - label.length()),
-                        sighting.node(),
-                        sighting.service(),
-                        sighting.address(),
+                        state.node(),
+                        state.service(),
+                        state.address(),
                         "(gossip " + member.address() + ")")
                 .filter(part -> !part.isEmpty())
                 .map(Printable::of)

@@ -33,13 +33,13 @@ public final class MemberJson {
     }
 
     private static void write(JsonWriter out, ClusterMember member, ClusterView view) {
-        var sighting = member.state();
+        var state = member.state();
         out.beginObject();
-        text(out, "service", sighting.service());
-        text(out, "node", sighting.node());
-        text(out, "address", sighting.address());
-        text(out, "status", MemberTable.statusName(sighting.status()));
-        Uptime.of(sighting, view.at())
+        text(out, "service", state.service());
+        text(out, "node", state.node());
+        text(out, "address", state.address());
+        text(out, "status", MemberTable.statusName(state.status()));
+        Uptime.of(state, view.at())
                 .ifPresent(
                         uptime -> {
                             out.name("uptimeSeconds");
@@ -53,7 +53,7 @@ public final class MemberJson {
                         Sighting.BUILD_USER,
                         Sighting.BUILD_TIME,
                         Sighting.NOTE)) {
-            text(out, name, sighting.details().getOrDefault(name, ""));
+            text(out, name, state.details().getOrDefault(name, ""));
         }
         text(out, "gossip", member.address().toString());
         out.name("incarnation");

@@ -65,16 +65,16 @@ public final class MemberTable {
     }
 
     private static List<String> row(int number, ClusterMember member, Instant now) {
-        var sighting = member.state();
+        var state = member.state();
         var row =
                 new ArrayList<>(
                         List.of(
                                 Integer.toString(number),
-                                sighting.service(),
-                                sighting.node(),
-                                sighting.address(),
-                                statusName(sighting.status()),
-                                Uptime.of(sighting, now).map(Uptime::text).orElse("")));
+                                state.service(),
+                                state.node(),
+                                state.address(),
+                                statusName(state.status()),
+                                Uptime.of(state, now).map(Uptime::text).orElse("")));
         for (var name :
                 List.of(
                         Sighting.RUNTIME,
@@ -82,7 +82,7 @@ public final class MemberTable {
                         Sighting.BUILD_USER,
                         Sighting.BUILD_TIME,
                         Sighting.NOTE)) {
-            row.add(sighting.details().getOrDefault(name, ""));
+            row.add(state.details().getOrDefault(name, ""));
         }
         row.add(member.address().toString());
         return row.stream().map(Printable::of).toList();

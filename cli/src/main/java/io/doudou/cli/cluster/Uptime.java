@@ -16,8 +16,8 @@ final class Uptime {
     private Uptime() {}
 
     /** Empty without a registration time; 0 if the clock of the node is ahead. */
-    static Optional<Duration> of(Sighting sighting, Instant now) {
-        var registered = sighting.details().getOrDefault(Sighting.REGISTERED, "");
+    static Optional<Duration> of(Sighting state, Instant now) {
+        var registered = state.details().getOrDefault(Sighting.REGISTERED, "");
         try {
             var uptime = Duration.between(OffsetDateTime.parse(registered).toInstant(), now);
             return Optional.of(uptime.isNegative() ? Duration.ZERO : uptime);

@@ -15,7 +15,7 @@ public final class BidiStream implements Talk.Line {
 
     private final String id;
     private final Consumer<String> whenClosed;
-    private final Talk talk;
+    private final Talk endpoint;
     private volatile @Nullable Consumer<Said> peer;
     private volatile Runnable whenLost = () -> {};
 
@@ -27,7 +27,7 @@ public final class BidiStream implements Talk.Line {
             Consumer<String> whenClosed) {
         this.id = id;
         this.whenClosed = whenClosed;
-        this.talk = new Talk(description, this, budget, ticker);
+        this.endpoint = new Talk(description, this, budget, ticker);
     }
 
     /** The id to which the other side sends its frames. */
@@ -37,7 +37,7 @@ public final class BidiStream implements Talk.Line {
 
     /** The stream as programs use it. */
     public Talk talk() {
-        return talk;
+        return endpoint;
     }
 
     /** Sets the function that sends a frame to the other side, as {@link #say} specifies. */
