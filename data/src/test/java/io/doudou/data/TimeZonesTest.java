@@ -6,6 +6,7 @@ import io.doudou.data.schema.Tables;
 
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.TimeZone;
 
 /** Instants are preserved whatever the time zones of the program and the server are. */
+@Isolated("changes the time zone of the JVM")
 class TimeZonesTest {
 
     private final TimeZone original = TimeZone.getDefault();
