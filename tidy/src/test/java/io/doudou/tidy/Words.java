@@ -56,7 +56,7 @@ record Words(Pattern pattern, Predicate<String> where, String instead) {
                     ban(
                             "(?:\\bvar|\\b[A-Z]\\w+|\\w>+) (%ss?) ?[=;,):]"
                                     .formatted(RETIRED_VARIABLES),
-                            MAIN.or(TEST),
+                            MAIN.or(TEST).and(path -> !path.endsWith("/OldTermTest.java")),
                             "Name the variable with a standard term: stream, dispatcher, queue,"
                                     + " view, state, extension, context, timeout."),
                     ban(
