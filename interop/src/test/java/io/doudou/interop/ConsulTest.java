@@ -48,12 +48,10 @@ class ConsulTest {
         lookup.send("lookup greeter");
         assertThat(lookup.expect("node\t.*"))
                 .contains("\tlatest\t", "\"protocol\":\"mucp\"", "\"transport\":\"http\"");
-        lookup.send("list");
-        lookup.expect("services\tconsul\t(.*\t)?greeter");
+        lookup.assertReply("list", "services\tconsul\t(.*\t)?greeter");
 
         var caller = go(release, "call").ready();
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John of Java");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest
@@ -92,8 +90,7 @@ class ConsulTest {
     void aProgramOfGoMicroCallsAJavaServiceInProtobuf(GoMicro release) {
         programs.application(settings()).serve(Speaker.routes()).start();
         var caller = go(release, "speak").ready();
-        caller.send("hello Jürgen");
-        caller.expect("answer\tHello Jürgen");
+        caller.assertReply("hello Jürgen", "answer\tHello Jürgen");
         caller.send("count 3");
         for (int i = 1; i <= 3; i++) {
             caller.expect("answer\t" + i);
@@ -142,8 +139,7 @@ class ConsulTest {
         assertThat(Duration.ofNanos(Ticker.system().nanos() - began)).isLessThan(RECOVERY_MAX);
 
         var caller = go(release, "call").ready();
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John of Java");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John of Java");
         assertThat(hello(client)).isEqualTo("Hello John of Java");
     }
 

@@ -107,7 +107,7 @@ class FaultyNetworkTest {
     }
 
     private FaultyNetwork network(int hosts) {
-        var network = FaultyNetwork.of(hosts);
+        var network = new FaultyNetwork(hosts);
         open.add(network);
         return network;
     }

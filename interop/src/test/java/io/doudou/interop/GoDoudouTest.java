@@ -15,9 +15,7 @@ class GoDoudouTest {
     @Test
     void bothSidesFindAndCallTheServicesOfTheOther() {
         var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-root", "/api");
-        var java =
-                peers.java(
-                        "java", "SERVICE", "ordersvc", "ROOT", "/v1", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java", "SERVICE", "ordersvc", "ROOT", "/v1");
         TestPeers.awaitConverged(go, java);
 
         var nodes = go.request("discover ordersvc", "nodes");

@@ -64,40 +64,32 @@ class GoMicroCallsTest {
     @EnumSource
     void aGoMicroClientCallsAJavaService(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John");
-        caller.send("Greeter.Hello Jürgen");
-        caller.expect("answer\tHello Jürgen");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John");
+        caller.assertReply("Greeter.Hello Jürgen", "answer\tHello Jürgen");
     }
 
     @ParameterizedTest
     @EnumSource
     void metadataOfAProgramOfGoMicroReachTheHandler(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.send("Greeter.Hello me");
-        caller.expect("answer\tHello john");
+        caller.assertReply("Greeter.Hello me", "answer\tHello john");
     }
 
     @ParameterizedTest
     @EnumSource
     void faultsReachAProgramOfGoMicroWithCodeIdAndDetail(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.send("Greeter.Hello nobody");
-        caller.expect("error\t404\tgreeter\tthere is <nobody>");
-        caller.send("Greeter.Nope John");
-        caller.expect("error\t.*\trpc: can't find method Nope");
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John");
+        caller.assertReply("Greeter.Hello nobody", "error\t404\tgreeter\tthere is <nobody>");
+        caller.assertReply("Greeter.Nope John", "error\t.*\trpc: can't find method Nope");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John");
     }
 
     @ParameterizedTest
     @EnumSource
     void aHandlerThatTakesTooLongIsATimeoutForAProgramOfGoMicro(GoMicro release) {
         var caller = callerOf(greeter(), release);
-        caller.send("Greeter.Wait John");
-        caller.expect("error\t(408|504|500)\t.*");
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John");
+        caller.assertReply("Greeter.Wait John", "error\t(408|504|500)\t.*");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John");
     }
 
     @ParameterizedTest

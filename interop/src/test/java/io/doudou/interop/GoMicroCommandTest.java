@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The command {@code micro} of go-micro 5, as it is published, finds a Java service by multicast
@@ -20,25 +21,12 @@ class GoMicroCommandTest {
     private static final String HELLO = "{\"greeting\":\"Hello John of Java\"}";
     private static final String GATEWAY = "127.0.0.1:8080";
 
-    private final List<Program> programs = new ArrayList<>();
-    private IsolatedHost host;
+    @RegisterExtension private final TestPrograms programs = TestPrograms.onIsolatedHost();
 
     @BeforeEach
     void open() {
-        host = IsolatedHost.open();
-        var settings = List.of("env", "GDD_REGISTRY=mdns", "GDD_PORT=0", "GDD_HOST=127.0.0.1");
-        var command = new ArrayList<>(settings);
-        command.addAll(Program.java(GreeterNode.class, "-Xmx128m"));
-        command.add("serve");
-        start("greeter", command).ready();
-    }
-
-    @AfterEach
-    void end() {
-        programs.reversed().forEach(Program::close);
-        if (host != null) {
-            host.close();
-        }
+        var settings = Map.of("GDD_REGISTRY", "mdns", "GDD_PORT", "0", "GDD_HOST", "127.0.0.1");
+        programs.java(GreeterNode.class, settings, "serve").ready();
     }
 
     @Test
@@ -58,7 +46,7 @@ class GoMicroCommandTest {
 
     @Test
     void itsGatewayCallsAJavaService() {
-        start("gateway", micro("api", "--address", GATEWAY));
+        programs.start("micro-gateway", micro("api", "--address", GATEWAY));
         assertThat(awaitFetched("Greeter.Hello", "/")).contains("\"name\":\"greeter\"");
         awaitFetched("\"version\":\"latest\"", "/greeter");
         awaitFetched(HELLO, "/greeter/Greeter.Hello", "--data", "{\"name\":\"John\"}");
@@ -67,7 +55,7 @@ class GoMicroCommandTest {
     @Test
     void aModelFindsAJavaServiceAmongItsTools() {
         awaitOutput("greeter.Greeter.Hello", "mcp", "list");
-        start("tools", micro("mcp", "serve", "--address", GATEWAY));
+        programs.start("micro-tools", micro("mcp", "serve", "--address", GATEWAY));
         assertThat(awaitFetched("greeter.Greeter.Hello", "/mcp/tools"))
                 .contains("\"properties\":{\"name\":{");
         var call = "{\"tool\":\"greeter.Greeter.Hello\",\"input\":{\"name\":\"John\"}}";
@@ -89,7 +77,7 @@ class GoMicroCommandTest {
     private String await(String wanted, List<String> command) {
         var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         while (true) {
-            var output = CommandResult.of(host.on(command)).output();
+            var output = CommandResult.of(programs.onHost(command)).output();
             if (output.contains(wanted)) {
                 return output;
             }
@@ -108,11 +96,5 @@ class GoMicroCommandTest {
         var command = new ArrayList<>(List.of("env", home, program.toString()));
         command.addAll(List.of(arguments));
         return command;
-    }
-
-    private Program start(String name, List<String> command) {
-        var program = Program.startLogging("micro-" + name, host.on(command));
-        programs.add(program);
-        return program;
     }
 }

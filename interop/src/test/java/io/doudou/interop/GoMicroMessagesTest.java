@@ -61,8 +61,7 @@ class GoMicroMessagesTest {
             GoMicro release, String pair, String type) {
         var caller = caller(release, pair, type);
 
-        caller.send("card 4711 1200");
-        caller.expect("ticket\t1200");
+        caller.assertReply("card 4711 1200", "ticket\t1200");
         assertThat(parcels.kept().get(1200L))
                 .isEqualTo(
                         new Parcel(
@@ -71,30 +70,24 @@ class GoMicroMessagesTest {
                                 "STATE_ON_ITS_WAY",
                                 Optional.of(new Payment("4711", 0)),
                                 Optional.empty()));
-        caller.send("get 1200");
-        caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0\t0");
-        caller.send("get 0");
-        caller.expect("parcel\t\t0\tSTATE_NEW\t\t0\t0");
+        caller.assertReply("get 1200", "parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0\t0");
+        caller.assertReply("get 0", "parcel\t\t0\tSTATE_NEW\t\t0\t0");
     }
 
     @Test
     void aProgramInGoReadsMessagesWithAOneofFromRoutes() {
         var address = programs.serving(parcels.routes());
         var caller = programs.go(GoMicro.MICRO5, "rest", "-address", address).ready();
-        caller.send("card 4711 1200");
-        caller.expect("ticket\t1200");
-        caller.send("get 1200");
-        caller.expect("parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0");
-        caller.send("get 0");
-        caller.expect("parcel\t\t0\tSTATE_NEW\t\t0");
+        caller.assertReply("card 4711 1200", "ticket\t1200");
+        caller.assertReply("get 1200", "parcel\tAda\t1200\tSTATE_ON_ITS_WAY\t4711\t0");
+        caller.assertReply("get 0", "parcel\t\t0\tSTATE_NEW\t\t0");
     }
 
     @ParameterizedTest
     @CsvSource({"MICRO5, mucp", "MICRO5, grpc", "MICRO1, mucp"})
     void nilSlicesAndMapsOfStructsAreEmptyLists(GoMicro release, String pair) {
         var caller = caller(release, pair, "application/json");
-        caller.send("pack");
-        caller.expect("bag\t0\t0\t0");
+        caller.assertReply("pack", "bag\t0\t0\t0");
     }
 
     @ParameterizedTest

@@ -43,12 +43,9 @@ class GoMicroProtobufTest {
     })
     void aGoMicroClientCallsAJavaServiceInProtobuf(GoMicro release, String type) {
         var caller = caller(release, type);
-        caller.send("hello Jürgen");
-        caller.expect("answer\tHello Jürgen");
-        caller.send("hello nobody");
-        caller.expect("error\t404\tgreeter\tthere is <nobody>");
-        caller.send("turn Person id name");
-        caller.expect("answer\tPerson!\t3\tSYNTAX_PROTO3");
+        caller.assertReply("hello Jürgen", "answer\tHello Jürgen");
+        caller.assertReply("hello nobody", "error\t404\tgreeter\tthere is <nobody>");
+        caller.assertReply("turn Person id name", "answer\tPerson!\t3\tSYNTAX_PROTO3");
     }
 
     @ParameterizedTest

@@ -40,8 +40,7 @@ class GoMicroRegistriesTest {
         start(wanted);
         programs.application(settings()).serve(GreeterNode.greeter()).start();
         var lookup = go("lookup").ready();
-        lookup.send("watch greeter");
-        lookup.expect("watching\tgreeter");
+        lookup.assertReply("watch greeter", "watching\tgreeter");
         var other = programs.application(settings()).serve(GreeterNode.greeter()).start();
         lookup.expect("create\tgreeter-.*");
         other.close();
@@ -52,8 +51,7 @@ class GoMicroRegistriesTest {
                 .contains("\"registry\":\"" + kind.registry() + "\"");
 
         var caller = go("call").ready();
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John of Java");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John of Java");
     }
 
     @ParameterizedTest

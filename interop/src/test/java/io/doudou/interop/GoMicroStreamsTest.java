@@ -62,9 +62,7 @@ class GoMicroStreamsTest {
             caller.expect("answer\tHello " + name);
         }
         caller.expect("end");
-        caller.send("chat a no");
-        caller.expect("answer\tHello a");
-        caller.expect("error\t403\tgreeter\tI will not");
+        caller.assertReply("chat a no", "answer\tHello a", "error\t403\tgreeter\tI will not");
     }
 
     /** Release 5 garbles messages that it sends in quick succession, so they go one at a time. */
@@ -144,8 +142,7 @@ class GoMicroStreamsTest {
         var service = programs.java(GreeterNode.class, settings, "serve");
         var address = URI.create(TestPrograms.addressOf(service)).getAuthority();
         var caller = programs.go(release, "stream", "-address", address).ready();
-        caller.send("chat a wait");
-        caller.expect("answer\tHello a");
+        caller.assertReply("chat a wait", "answer\tHello a");
 
         end.applyTo(service);
 

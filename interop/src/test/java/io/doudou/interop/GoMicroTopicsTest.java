@@ -41,8 +41,7 @@ class GoMicroTopicsTest {
         listen(java, "tickets");
         var go = programs.go(release, "parcels").ready();
         for (int i = 0; i < 50; i++) {
-            go.send("publish 7");
-            go.expect("(published|error)\t.*");
+            go.assertReply("publish 7", "(published|error)\t.*");
             if (java.awaitLine("ticket\t7", Duration.ofMillis(200))) {
                 return;
             }
@@ -64,8 +63,7 @@ class GoMicroTopicsTest {
         java.discardLines();
         int inGo = 0;
         for (int i = 1000; i < 1100; i++) {
-            publisher.send("publish orders " + i);
-            publisher.expect("published\t" + i);
+            publisher.assertReply("publish orders " + i, "published\t" + i);
             var once = "got\torders\t" + i + "\tann";
             if (Program.isPrintedByFirst(go, java, once)) {
                 inGo++;
@@ -107,16 +105,14 @@ class GoMicroTopicsTest {
     }
 
     private static void listen(Program program, String command) {
-        program.send(command);
-        program.expect("subscribed\t.*");
+        program.assertReply(command, "subscribed\t.*");
     }
 
     /** Publishes repeatedly, because the publisher discovers a subscriber with a short delay. */
     private static void publishUntilReceived(
             Program publisher, Program subscriber, String topic, String wanted) {
         for (int i = 0; i < 200; i++) {
-            publisher.send("publish " + topic + " " + i);
-            publisher.expect("(published|failed)\t.*");
+            publisher.assertReply("publish " + topic + " " + i, "(published|failed)\t.*");
             if (subscriber.awaitLine(wanted, Duration.ofMillis(200))) {
                 return;
             }

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -120,21 +119,16 @@ class GrpcCallsTest {
     @ValueSource(strings = {"Greeter", "greeter.Greeter", "any.other.package.Greeter"})
     void aGrpcGoClientCallsAJavaService(String service) {
         var caller = caller("-service", service);
-        caller.send("Hello John");
-        caller.expect("answer\tHello John");
-        caller.send("Hello Jürgen");
-        caller.expect("answer\tHello Jürgen");
-        caller.send("Hello " + "x".repeat(60_000));
-        caller.expect("answer\tHello x{60000}");
+        caller.assertReply("Hello John", "answer\tHello John");
+        caller.assertReply("Hello Jürgen", "answer\tHello Jürgen");
+        caller.assertReply("Hello " + "x".repeat(60_000), "answer\tHello x{60000}");
     }
 
     @Test
     void metadataReachTheHandler() {
         var caller = caller();
-        caller.send("Hello me");
-        caller.expect("answer\tHello john");
-        caller.send("Hello token");
-        caller.expect("answer\tHello AP8");
+        caller.assertReply("Hello me", "answer\tHello john");
+        caller.assertReply("Hello token", "answer\tHello AP8");
     }
 
     @Test
@@ -144,17 +138,14 @@ class GrpcCallsTest {
         caller.expect("error\tNotFound\tthere is <nobody> at 100 %\tgreeter/greeter.unknown\t");
         caller.send("Hello invalid");
         caller.expect("error\tInvalidArgument\tIt is not valid.\tgreeter/greeter.invalid\tname");
-        caller.send("Nope John");
-        caller.expect("error\tUnimplemented\tThere is no procedure .*");
-        caller.send("Hello John");
-        caller.expect("answer\tHello John");
+        caller.assertReply("Nope John", "error\tUnimplemented\tThere is no procedure .*");
+        caller.assertReply("Hello John", "answer\tHello John");
     }
 
     @Test
     void compressedMessagesAreDecompressed() {
         var caller = caller();
-        caller.send("gzip " + "John".repeat(10_000));
-        caller.expect("answer\tHello (John){10000}");
+        caller.assertReply("gzip " + "John".repeat(10_000), "answer\tHello (John){10000}");
     }
 
     @Test
@@ -163,8 +154,7 @@ class GrpcCallsTest {
         // On a busy machine the deadline may pass before the handler begins.
         eventually(
                 () -> {
-                    caller.send("Wait John");
-                    caller.expect("error\tDeadlineExceeded\t.*");
+                    caller.assertReply("Wait John", "error\tDeadlineExceeded\t.*");
                     return begun.getCount() == 0;
                 });
         interrupted.await();
@@ -182,15 +172,12 @@ class GrpcCallsTest {
         caller.expect("answer\tHello John");
         caller.expect("answer\tHello Ann");
         caller.expect("end");
-        caller.send("join John Ann Eve");
-        caller.expect("answer\tHello John\\+Ann\\+Eve");
+        caller.assertReply("join John Ann Eve", "answer\tHello John\\+Ann\\+Eve");
         caller.send("chat John no");
         caller.expect("answer\tHello John");
         caller.expect("error\tPermissionDenied\tI will not\t.*/no\t");
-        caller.send("cancel John");
-        caller.expect("cancelled");
-        caller.send("Hello John");
-        caller.expect("answer\tHello John");
+        caller.assertReply("cancel John", "cancelled");
+        caller.assertReply("Hello John", "answer\tHello John");
     }
 
     @ParameterizedTest
@@ -198,38 +185,26 @@ class GrpcCallsTest {
     void goMicrosGrpcClientCallsAJavaService(GoMicro release) {
         var address = programs.serving(greeter());
         var caller = programs.go(release, "call", "-address", address, "-pair", "grpc").ready();
-        caller.send("Greeter.Hello John");
-        caller.expect("answer\tHello John");
-        caller.send("Greeter.Hello me");
-        caller.expect("answer\tHello john");
+        caller.assertReply("Greeter.Hello John", "answer\tHello John");
+        caller.assertReply("Greeter.Hello me", "answer\tHello john");
         caller.send("Greeter.Hello nobody");
         caller.expect("error\t404\tgreeter\tthere is <nobody> at 100 %");
-        caller.send("Greeter.Nope John");
-        caller.expect("error\t501\t.*");
+        caller.assertReply("Greeter.Nope John", "error\t501\t.*");
     }
 
     private ServiceClient clientOf(Program... greeters) {
-        return clientOf(Map.of(), greeters);
-    }
-
-    private ServiceClient clientOf(Map<String, String> settings, Program... greeters) {
-        var all = new HashMap<>(settings);
         var addresses =
                 Arrays.stream(greeters).map(each -> "grpc://" + TestPrograms.addressOf(each));
-        all.put("GREETER", addresses.collect(Collectors.joining(",")));
+        var all = Map.of("GREETER", addresses.collect(Collectors.joining(",")));
         return programs.application(all).client("greeter");
-    }
-
-    private void expectResponsesOf(ServiceClient greeter) {
-        assertThat(GreeterNode.hello(greeter, "John")).isEqualTo("Hello John");
-        assertThat(GreeterNode.hello(greeter, "Jürgen")).isEqualTo("Hello Jürgen");
     }
 
     @ParameterizedTest
     @EnumSource
     void aJavaClientCallsGoMicrosGrpcServer(GoMicro release) {
         var client = clientOf(programs.greeter(release, "-pair", "grpc"));
-        expectResponsesOf(client);
+        assertThat(GreeterNode.hello(client, "John")).isEqualTo("Hello John");
+        assertThat(GreeterNode.hello(client, "Jürgen")).isEqualTo("Hello Jürgen");
         assertThatThrownBy(() -> GreeterNode.hello(client, "nobody"))
                 .isEqualTo(new Fault(404, "http.404", "there is <nobody>").with("id", "greeter"));
     }

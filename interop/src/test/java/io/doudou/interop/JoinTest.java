@@ -20,7 +20,7 @@ class JoinTest {
     @EnumSource
     void aJavaNodeJoinsAMemberInGo(GoLibrary library) {
         var go = peers.go(library, "go");
-        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java");
 
         TestPeers.awaitConverged(go, java);
         assertThat(java.members()).isEqualTo(go.members());
@@ -50,8 +50,7 @@ class JoinTest {
     @Test
     void aJavaNodeOfTheOtherDialectSaysSoAndNeitherListsTheOther() {
         var go = peers.go(GoLibrary.DOUDOU, "go");
-        var java =
-                peers.java("java", "GDD_MEM_DIALECT", "memberlist", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java", "GDD_MEM_DIALECT", "memberlist");
 
         java.expect("log\t.*127\\.10\\..*go-doudou.*GDD_MEM_DIALECT.*");
         assertThat(java.names()).containsExactly("java");
@@ -61,13 +60,12 @@ class JoinTest {
     @Test
     void threeOfEachSeeSixAndNobodyIsSuspected() {
         var first = peers.java("java1");
-        var seed = new String[] {"GDD_MEM_SEED", first.address()};
         var join = new String[] {"-join", first.address()};
         var all =
                 new Peer[] {
                     first,
-                    peers.java("java2", seed),
-                    peers.java("java3", seed),
+                    peers.javaSeededBy(first, "java2"),
+                    peers.javaSeededBy(first, "java3"),
                     peers.go(GoLibrary.CURRENT, "go1", join),
                     peers.go(GoLibrary.CURRENT, "go2", join),
                     peers.go(GoLibrary.OLD, "go3", join)
@@ -81,14 +79,13 @@ class JoinTest {
     @Test
     void threeOfEachSeeSixInTheDialectOfGoDoudou() {
         var first = peers.go(GoLibrary.DOUDOU, "go1");
-        var seed = new String[] {"GDD_MEM_SEED", first.address()};
         var join = new String[] {"-join", first.address()};
         var all =
                 new Peer[] {
                     first,
-                    peers.java("java1", seed),
-                    peers.java("java2", seed),
-                    peers.java("java3", seed),
+                    peers.javaSeededBy(first, "java1"),
+                    peers.javaSeededBy(first, "java2"),
+                    peers.javaSeededBy(first, "java3"),
                     peers.go(GoLibrary.DOUDOU, "go2", join),
                     peers.go(GoLibrary.DOUDOU, "go3", join)
                 };

@@ -161,15 +161,8 @@ class LostCallsTest {
         // A build that runs in the background ignores SIGINT, and child processes inherit that.
         var command = new ArrayList<>(List.of("env", "--default-signal=INT"));
         command.addAll(Program.java(ServiceNode.class, "-Xmx128m"));
-        command.addAll(
-                List.of(
-                        "--host=" + Peer.host(at),
-                        "--port=0",
-                        "--mode=micro",
-                        "--mem-name=node" + number,
-                        "--mem-bind=" + Peer.host(at),
-                        "--mem-port=" + Peer.port(at),
-                        "--mem-seed=" + seed));
+        command.addAll(List.of("--host=" + Peer.host(at), "--port=0"));
+        command.addAll(List.of(Peer.flags("node" + number, at, seed)));
         var node = Program.startLogging("service" + number, command);
         try {
             node.expect(".*listening on .*", Program.START_MAX);
@@ -181,21 +174,8 @@ class LostCallsTest {
     }
 
     private Application caller() {
-        var at = peers.address();
-
-        var settings =
-                Map.of(
-                        "GDD_MODE",
-                        "micro",
-                        "GDD_MEM_NAME",
-                        "caller",
-                        "GDD_MEM_BIND",
-                        Peer.host(at),
-                        "GDD_MEM_PORT",
-                        Peer.port(at),
-                        "GDD_MEM_SEED",
-                        seed);
-        return Application.with(Settings.load(new String[0], settings, Path.of("target")));
+        var flags = Peer.flags("caller", peers.address(), seed);
+        return Application.with(Settings.load(flags, Map.of(), Path.of("target")));
     }
 
     private static SteadyCalls calls(Application caller, int perSecond) {

@@ -104,8 +104,7 @@ class LostSystemTest {
     private Program startCaller() {
         var caller = start("caller", SteadyCaller.class);
         caller.ready();
-        caller.send("finish");
-        caller.expect("calls\t.*");
+        caller.assertReply("finish", "calls\t.*");
         return caller;
     }
 

@@ -55,8 +55,7 @@ class MdnsTest {
     void aNodeInGoThatStopsIsGoneAtOnce(GoMicro release) {
         var go = go(release, "serve").ready();
         var java = java();
-        java.send("watch greeter");
-        java.expect("seen\tgreeter.*");
+        java.assertReply("watch greeter", "seen\tgreeter.*");
 
         go.signal("TERM");
 
@@ -68,8 +67,7 @@ class MdnsTest {
     void aNodeInGoThatIsKilledIsGoneSoonAndItsSuccessorThere(GoMicro release) {
         var go = go(release, "serve").ready();
         var java = java();
-        java.send("watch greeter");
-        java.expect("seen\tgreeter.*");
+        java.assertReply("watch greeter", "seen\tgreeter.*");
 
         go.kill();
         var next = go(release, "serve").expect("ready\t.*").split("\t");
@@ -81,8 +79,7 @@ class MdnsTest {
     @EnumSource
     void aGoWatcherSeesAJavaNodeRegisterAndDeregister(GoMicro release) {
         var go = go(release, "lookup");
-        go.send("watch greeter");
-        go.expect("watching\t.*");
+        go.assertReply("watch greeter", "watching\t.*");
         var java = java();
         java.send("register greeter 1 greeter-7 127.0.0.1:6060");
         go.expect("create\tgreeter-7\t127.0.0.1:6060");
@@ -97,11 +94,9 @@ class MdnsTest {
     @EnumSource
     void aJavaNodeThatEndsSaysGoodbyeAndOneThatIsKilledIsNotFound(GoMicro release) {
         var ending = java();
-        ending.send("register greeter 1 greeter-1 127.0.0.1:6060");
-        ending.expect("registered\t.*");
+        ending.assertReply("register greeter 1 greeter-1 127.0.0.1:6060", "registered\t.*");
         var killed = java();
-        killed.send("register greeter 1 greeter-2 127.0.0.1:6061");
-        killed.expect("registered\t.*");
+        killed.assertReply("register greeter 1 greeter-2 127.0.0.1:6061", "registered\t.*");
         var go = go(release, "lookup");
         awaitNodes(go, "greeter", 2);
         var java = java();
@@ -122,8 +117,7 @@ class MdnsTest {
     @EnumSource
     void theDomainOfOldReleasesIsSupported(GoMicro release) {
         var java = java();
-        java.send("register greeter 1 greeter-7 127.0.0.1:6060");
-        java.expect("registered\t.*");
+        java.assertReply("register greeter 1 greeter-7 127.0.0.1:6060", "registered\t.*");
         var go = go(release, "lookup", "-domain", "local");
         awaitNodes(go, "greeter", 1);
 
@@ -136,8 +130,7 @@ class MdnsTest {
         go(GoMicro.MICRO5, "serve").ready();
         go(GoMicro.MICRO1, "serve").ready();
         var java = java();
-        java.send("register greeter 1 greeter-7 127.0.0.1:6060");
-        java.expect("registered\t.*");
+        java.assertReply("register greeter 1 greeter-7 127.0.0.1:6060", "registered\t.*");
         var other = java();
         awaitNodes(other, "greeter", 3);
 

@@ -20,7 +20,7 @@ class MembersTest {
     @EnumSource
     void memberMetadataReachesTheOtherSide(GoLibrary library) {
         var go = peers.go(library, "go", "-meta", "first of go");
-        var java = peers.java("java", "META", "first of java", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java", "META", "first of java");
         go.expect("join\tjava\t.*\tfirst of java");
         java.expect("join\tgo\t.*\tfirst of go");
 
@@ -34,7 +34,7 @@ class MembersTest {
     @EnumSource
     void applicationMessagesArriveInBothDirections(GoLibrary library) {
         var go = peers.go(library, "go");
-        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java");
         TestPeers.awaitConverged(go, java);
 
         java.send("datagram go one");
@@ -60,8 +60,8 @@ class MembersTest {
     void aMemberThatLeavesIsGoneWithinFiveSeconds(GoLibrary library) {
         var first = peers.go(library, "go1");
         var second = peers.go(library, "go2", "-join", first.address());
-        var stays = peers.java("java1", "GDD_MEM_SEED", first.address());
-        var leaves = peers.java("java2", "GDD_MEM_SEED", first.address());
+        var stays = peers.javaSeededBy(first, "java1");
+        var leaves = peers.javaSeededBy(first, "java2");
         TestPeers.awaitConverged(first, second, stays, leaves);
 
         leaves.leave();
@@ -76,7 +76,7 @@ class MembersTest {
     void aMemberInGoThatIsKilledIsFoundDead(GoLibrary library) {
         var killed = peers.go(library, "go1");
         var go = peers.go(library, "go2", "-join", killed.address());
-        var java = peers.java("java", "GDD_MEM_SEED", killed.address());
+        var java = peers.javaSeededBy(killed, "java");
         TestPeers.awaitConverged(killed, go, java);
 
         killed.kill();
@@ -89,7 +89,7 @@ class MembersTest {
     @EnumSource(names = {"CURRENT", "OLD"})
     void aNodeInJavaThatIsKilledIsFoundDead(GoLibrary library) {
         var go = peers.go(library, "go");
-        var java = peers.java("java1", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java1");
         var killed = peers.javaProcess("java2", "GDD_MEM_SEED", go.address());
         TestPeers.awaitConverged(go, java, killed);
 

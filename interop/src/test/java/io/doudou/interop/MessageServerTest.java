@@ -1,5 +1,7 @@
 package io.doudou.interop;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
@@ -90,8 +92,7 @@ class MessageServerTest {
     void clientsIdleDuringAnOutageAndResumeAfterIt() {
         var subscriber = peer();
         for (var command : List.of("subscribe orders", "subscribe orders billing")) {
-            subscriber.send(command);
-            subscriber.expect("subscribed\torders");
+            subscriber.assertReply(command, "subscribed\torders");
         }
         var publisher = peer();
         publishUntilReceived(publisher, subscriber);
@@ -120,8 +121,7 @@ class MessageServerTest {
         subscriber.discardLines();
         var until = System.nanoTime() + Program.TIMEOUT.toNanos();
         for (var i = 0; ; i++) {
-            publisher.send("publish orders " + i);
-            publisher.expect("(published|failed)\t.*");
+            publisher.assertReply("publish orders " + i, "(published|failed)\t.*");
             if (subscriber.awaitLine("got\torders\t.*", Duration.ofMillis(200))) {
                 return;
             }
@@ -131,11 +131,6 @@ class MessageServerTest {
 
     /** Waits for an idle measuring window, because a process may be busy at first. */
     private static void awaitIdle(Program program) {
-        var until = System.nanoTime() + Program.TIMEOUT.toNanos();
-        for (var share = program.cpuShare(WINDOW);
-                share > IDLE_SHARE_MAX;
-                share = program.cpuShare(WINDOW)) {
-            assertThat(System.nanoTime() - until).as("still takes " + share).isNegative();
-        }
+        eventually(Program.TIMEOUT, () -> program.cpuShare(WINDOW) <= IDLE_SHARE_MAX);
     }
 }

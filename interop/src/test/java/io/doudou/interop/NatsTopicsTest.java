@@ -76,13 +76,11 @@ class NatsTopicsTest {
     }
 
     private static void publish(Program publisher, int number) {
-        publisher.send("publish orders " + number);
-        publisher.expect("published\t" + number);
+        publisher.assertReply("publish orders " + number, "published\t" + number);
     }
 
     private static void listen(Program program, String command) {
-        program.send(command);
-        program.expect("subscribed\t.*");
+        program.assertReply(command, "subscribed\t.*");
     }
 
     private Program go(GoMicro release) {

@@ -10,17 +10,14 @@ import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.ServerProcess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,7 +26,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,29 +37,22 @@ import java.util.concurrent.CountDownLatch;
 class NginxTest {
 
     private static final RequiredTool NGINX = RequiredTool.debian("nginx");
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final int CALLERS = 4;
-
-    @TempDir private Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Application> nodes = new ArrayList<>();
-    private Process nginx;
-    private int port;
+    private final ServerProcess nginx = new ServerProcess("nginx");
+    private final int port = FreePort.find();
 
     @BeforeEach
     void start() throws Exception {
         var program = NGINX.require().toString();
         nodes.add(node());
         nodes.add(node());
-        port = FreePort.find();
-        var configuration = Files.writeString(folder.resolve("nginx.conf"), configuration());
-        nginx =
-                new ProcessBuilder(program, "-p", folder.toString(), "-c", configuration.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("nginx.log").toFile())
-                        .start();
-        awaitPort();
+        var configuration =
+                Files.writeString(nginx.folder().resolve("nginx.conf"), configuration());
+        nginx.begin(List.of(program, "-p", "" + nginx.folder(), "-c", "" + configuration));
+        nginx.awaitPort(port);
     }
 
     private static Application node() {
@@ -143,11 +132,11 @@ class NginxTest {
     }
 
     @AfterEach
-    void stop() {
-        if (nginx != null) {
-            nginx.destroy();
-            nginx.onExit().join();
-        }
+    void stop() throws Exception {
+        // A master process that is killed leaves its worker running.
+        nginx.signal("TERM");
+        nginx.awaitEnd();
+        nginx.close();
         nodes.forEach(Application::close);
         client.close();
     }
@@ -175,7 +164,7 @@ class NginxTest {
         for (var caller : callers) {
             caller.join();
         }
-        assertThat(failures).as(Files.readString(folder.resolve("nginx.log"))).isEmpty();
+        assertThat(failures).as(nginx.log()).isEmpty();
     }
 
     /** Sends one request after another without retries, and records the failures. */
@@ -206,23 +195,5 @@ class NginxTest {
                         .build();
         var response = client.send(request, BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
-    }
-
-    private void awaitPort() throws IOException, InterruptedException {
-        var time = Ticker.system();
-        for (long end = time.nanos() + START_TIMEOUT.toNanos(); !isOpen(); ) {
-            if (time.nanos() - end >= 0 || !nginx.isAlive()) {
-                throw new AssertionError(Files.readString(folder.resolve("nginx.log")));
-            }
-            time.sleep(Duration.ofMillis(20));
-        }
-    }
-
-    private boolean isOpen() {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException notYet) {
-            return false;
-        }
     }
 }

@@ -80,6 +80,17 @@ final class Peer implements AutoCloseable {
         return all;
     }
 
+    /** The flags that make an ordinary application a member of a cluster. */
+    static String[] flags(String name, String at, String seed) {
+        return new String[] {
+            "--mode=micro",
+            "--mem-name=" + name,
+            "--mem-bind=" + host(at),
+            "--mem-port=" + port(at),
+            "--mem-seed=" + seed
+        };
+    }
+
     static String host(String at) {
         var host = at.substring(0, at.lastIndexOf(':'));
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -104,8 +115,7 @@ final class Peer implements AutoCloseable {
 
     /** Joins, and must succeed. */
     void join(Peer other) {
-        program.send("join " + other.address());
-        program.expect("joined\t.*");
+        program.assertReply("join " + other.address(), "joined\t.*");
     }
 
     /** Name and address of every member that it lists as alive or suspect. */
@@ -132,13 +142,8 @@ final class Peer implements AutoCloseable {
             var left = Duration.ofNanos(until - System.nanoTime());
             if (left.isNegative() || !program.awaitLine("(join|leave|update)\t.*", left)) {
                 throw new AssertionError(
-                        name
-                                + " lists "
-                                + members()
-                                + " instead of "
-                                + wanted
-                                + " after "
-                                + timeout);
+                        "%s lists %s instead of %s after %s"
+                                .formatted(name, members(), wanted, timeout));
             }
         }
     }
@@ -167,8 +172,7 @@ final class Peer implements AutoCloseable {
 
     /** Leaves the cluster; the process keeps running. */
     void leave() {
-        send("leave");
-        expect("left\t.*");
+        program.assertReply("leave", "left\t.*");
     }
 
     void kill() {

@@ -233,6 +233,14 @@ final class Program implements AutoCloseable {
         }
     }
 
+    /** Sends a command, and waits for a line that matches each of these patterns. */
+    void assertReply(String command, String... patterns) {
+        send(command);
+        for (var pattern : patterns) {
+            expect(pattern);
+        }
+    }
+
     /** Sends a command, and takes the fields of its reply, which begins with {@code word}. */
     List<String> request(String command, String word) {
         send(command);

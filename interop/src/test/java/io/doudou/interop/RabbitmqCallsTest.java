@@ -37,10 +37,8 @@ class RabbitmqCallsTest {
         java("serve");
         var caller = go(release, "call").ready();
         caller.awaitReply("Greeter.Hello John", "answer\tHello John of Java");
-        caller.send("Greeter.Nope John");
-        caller.expect("error\t.*can't find method Nope.*");
-        caller.send("Greeter.Hello Ada");
-        caller.expect("answer\tHello Ada of Java");
+        caller.assertReply("Greeter.Nope John", "error\t.*can't find method Nope.*");
+        caller.assertReply("Greeter.Hello Ada", "answer\tHello Ada of Java");
     }
 
     @ParameterizedTest
@@ -51,8 +49,7 @@ class RabbitmqCallsTest {
         first.awaitReply("John", "answer\tHello John");
         var second = java("call");
         second.awaitReply("Ada", "answer\tHello Ada");
-        first.send("nobody");
-        first.expect("error\t.*there is <nobody>.*");
+        first.assertReply("nobody", "error\t.*there is <nobody>.*");
     }
 
     private Program go(GoMicro release, String role, String... more) {

@@ -36,8 +36,7 @@ class RabbitmqTopicsTest {
                                 "-domain",
                                 "rabbitmq:amqp://" + server.address())
                         .ready();
-        go.send("subscribe orders");
-        go.expect("subscribed\t.*");
+        go.assertReply("subscribe orders", "subscribed\t.*");
         var java =
                 programs.java(
                                 TopicsPeer.class,
@@ -48,8 +47,7 @@ class RabbitmqTopicsTest {
                                 "--broker=rabbitmq",
                                 "--rabbitmq-address=" + server.address())
                         .ready();
-        java.send("subscribe orders billing");
-        java.expect("subscribed\t.*");
+        java.assertReply("subscribe orders billing", "subscribed\t.*");
         go.send("publish orders 1");
         java.expect("got\torders\t1\tjohn");
         // Its subscription begins some time after it was reported.

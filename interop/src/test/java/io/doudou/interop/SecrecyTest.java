@@ -21,9 +21,7 @@ class SecrecyTest {
     @CsvSource({"CURRENT,true,false", "CURRENT,false,true", "OLD,false,false", "OLD,true,true"})
     void eachSideCompressesAsItLikes(GoLibrary library, boolean inGo, boolean inJava) {
         var go = peers.go(library, "go", "-compress=" + inGo);
-        var java =
-                peers.java(
-                        "java", "GDD_MEM_COMPRESSION", "" + inJava, "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java", "GDD_MEM_COMPRESSION", "" + inJava);
 
         assertCommunicating(go, java);
     }
@@ -33,13 +31,7 @@ class SecrecyTest {
     void aKeyOfEachLengthIsUnderstood(GoLibrary library) {
         for (var key : new String[] {KEY, KEY + "1011121314151617", KEY + OTHER_KEY}) {
             var go = peers.go(library, "go" + key.length(), "-keys", key);
-            var java =
-                    peers.java(
-                            "java" + key.length(),
-                            "GDD_MEM_KEY",
-                            key,
-                            "GDD_MEM_SEED",
-                            go.address());
+            var java = peers.javaSeededBy(go, "java" + key.length(), "GDD_MEM_KEY", key);
 
             assertCommunicating(go, java);
         }
@@ -49,7 +41,7 @@ class SecrecyTest {
     @EnumSource(names = {"CURRENT", "OLD"})
     void keysAreChangedWhileTheClusterRuns(GoLibrary library) {
         var go = peers.go(library, "go", "-keys", KEY);
-        var java = peers.java("java", "GDD_MEM_KEY", KEY, "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java", "GDD_MEM_KEY", KEY);
         TestPeers.awaitConverged(go, java);
 
         for (var step : new String[] {"add " + OTHER_KEY, "use " + OTHER_KEY, "remove " + KEY}) {
@@ -58,15 +50,15 @@ class SecrecyTest {
             java.request("key " + step, "turned");
             assertCommunicating(go, java);
         }
-        var late = peers.java("late", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
+        var late = peers.javaSeededBy(go, "late", "GDD_MEM_KEY", OTHER_KEY);
         TestPeers.awaitConverged(go, java, late);
     }
 
     @Test
     void aNodeWithAWrongOrMissingKeyLogsAWarning() {
         var go = peers.go(GoLibrary.CURRENT, "go", "-keys", KEY);
-        var other = peers.java("other", "GDD_MEM_KEY", OTHER_KEY, "GDD_MEM_SEED", go.address());
-        var none = peers.java("none", "GDD_MEM_SEED", go.address());
+        var other = peers.javaSeededBy(go, "other", "GDD_MEM_KEY", OTHER_KEY);
+        var none = peers.javaSeededBy(go, "none");
 
         other.expect("log\t.*none of the own keys opens it \\(GDD_MEM_KEY\\)");
         none.expect("log\t.*encrypted and this member has no key \\(GDD_MEM_KEY\\)");
@@ -87,10 +79,10 @@ class SecrecyTest {
     @Test
     void aLabelKeepsClustersApart() {
         var go = peers.go(GoLibrary.CURRENT, "go", "-label", "blue");
-        var blue = peers.java("blue", "GDD_MEM_LABEL", "blue", "GDD_MEM_SEED", go.address());
+        var blue = peers.javaSeededBy(go, "blue", "GDD_MEM_LABEL", "blue");
         assertCommunicating(go, blue);
 
-        var red = peers.java("red", "GDD_MEM_LABEL", "red", "GDD_MEM_SEED", blue.address());
+        var red = peers.javaSeededBy(blue, "red", "GDD_MEM_LABEL", "red");
         blue.expect("log\t.*label.*GDD_MEM_LABEL.*");
         red.expect("log\t.*GDD_MEM_LABEL.*");
         assertThat(blue.names()).containsExactlyInAnyOrder("blue", "go");
@@ -99,15 +91,7 @@ class SecrecyTest {
     @Test
     void aLabelAndAKeyGoTogether() {
         var go = peers.go(GoLibrary.CURRENT, "go", "-label", "blue", "-keys", KEY);
-        var java =
-                peers.java(
-                        "java",
-                        "GDD_MEM_LABEL",
-                        "blue",
-                        "GDD_MEM_KEY",
-                        KEY,
-                        "GDD_MEM_SEED",
-                        go.address());
+        var java = peers.javaSeededBy(go, "java", "GDD_MEM_LABEL", "blue", "GDD_MEM_KEY", KEY);
 
         assertCommunicating(go, java);
     }
@@ -118,14 +102,8 @@ class SecrecyTest {
         var library = version % 2 == 0 ? GoLibrary.CURRENT : GoLibrary.OLD;
         var go = peers.go(library, "go", "-protocol", "" + version, "-keys", KEY);
         var java =
-                peers.java(
-                        "java",
-                        "GDD_MEM_PROTOCOL",
-                        "" + version,
-                        "GDD_MEM_KEY",
-                        KEY,
-                        "GDD_MEM_SEED",
-                        go.address());
+                peers.javaSeededBy(
+                        go, "java", "GDD_MEM_PROTOCOL", "" + version, "GDD_MEM_KEY", KEY);
 
         assertCommunicating(go, java);
     }

@@ -35,7 +35,7 @@ class ServicesTest {
     @Test
     void anApplicationSeededByANodeOfGoDoudou() throws IOException {
         var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-root", "/api");
-        try (var application = application("java", go.address())) {
+        try (var application = application(go.address(), peers.address())) {
             go.awaitNames("go", "java");
             assertCallsBothWays(application, go);
         }
@@ -45,7 +45,7 @@ class ServicesTest {
     @Test
     void aNodeOfGoDoudouSeededByAnApplication() throws IOException {
         var address = peers.address();
-        try (var application = application("java", "", address)) {
+        try (var application = application("", address)) {
             var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc", "-join", address);
             go.awaitNames("go", "java");
             assertCallsBothWays(application, go);
@@ -56,7 +56,7 @@ class ServicesTest {
     void aNodeWhoseMetadataMakesNoSenseHidesOnlyItself() throws IOException {
         var go = peers.go(GoLibrary.DOUDOU, "go", "-service", "usersvc");
         peers.go(GoLibrary.DOUDOU, "odd", "-meta", "{\"_meta\":[", "-join", go.address());
-        try (var application = application("java", go.address())) {
+        try (var application = application(go.address(), peers.address())) {
             go.awaitNames("go", "java", "odd");
             assertThat(call(application)).isEqualTo("hello from go");
         }
@@ -94,32 +94,10 @@ class ServicesTest {
         }
     }
 
-    private Application application(String name, String seed) {
-        return application(name, seed, peers.address());
-    }
-
-    private static Application application(String name, String seed, String at) {
-
-        var settings =
-                Settings.load(
-                        new String[0],
-                        Map.of(
-                                "GDD_MODE",
-                                "micro",
-                                "GDD_PORT",
-                                "0",
-                                "GDD_ROUTE_ROOT_PATH",
-                                "/v1",
-                                "GDD_MEM_NAME",
-                                name,
-                                "GDD_MEM_BIND",
-                                Peer.host(at),
-                                "GDD_MEM_PORT",
-                                Peer.port(at),
-                                "GDD_MEM_SEED",
-                                seed),
-                        Path.of("target"));
-        Handler hello = request -> Response.json(ServiceNode.TEXT, "hello from " + name);
+    private static Application application(String seed, String at) {
+        var environment = Map.of("GDD_PORT", "0", "GDD_ROUTE_ROOT_PATH", "/v1");
+        var settings = Settings.load(Peer.flags("java", at, seed), environment, Path.of("target"));
+        Handler hello = request -> Response.json(ServiceNode.TEXT, "hello from java");
         var routes =
                 Routes.of("ordersvc", ServicesTest.class)
                         .route(Route.of("GetHello", "GET", "/hello", hello));

@@ -10,8 +10,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,7 +46,6 @@ final class Site implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        add(bridgeNamespace);
     }
 
     private void add(String namespace) {
@@ -65,6 +66,10 @@ final class Site implements AutoCloseable {
 
         private final String namespace;
         private final List<String> flags = new ArrayList<>(List.of(HEAP));
+
+        /** The interface at the bridge, by network. */
+        private final Map<String, String> bridgePorts = new HashMap<>();
+
         private Optional<PodImage> image = Optional.empty();
 
         private Host(String namespace) {
@@ -75,6 +80,10 @@ final class Site implements AutoCloseable {
         Host attach(String network, String address) {
             var bridge = network + "0";
             var end = "e" + vethCount++;
+            bridgePorts.put(network, end);
+            if (networks.isEmpty()) {
+                add(bridgeNamespace);
+            }
             if (networks.add(network)) {
                 run("ip -n " + bridgeNamespace + " link add " + bridge + " type bridge");
                 run("ip -n " + bridgeNamespace + " link set " + bridge + " up");
@@ -143,6 +152,25 @@ final class Site implements AutoCloseable {
             run("ip -n " + namespace + " link set " + network + " down");
         }
 
+        /** Plugs or unplugs its cable at the bridge; its own interface stays up. */
+        void setPlugged(String network, boolean isPlugged) {
+            var state = isPlugged ? " up" : " down";
+            run("ip -n " + bridgeNamespace + " link set " + bridgePorts.get(network) + state);
+        }
+
+        /** Routes multicast over loopback, so that its programs find only each other. */
+        Host withLocalMulticast() {
+            run("ip -n " + namespace + " route add 224.0.0.0/4 dev lo");
+            return this;
+        }
+
+        /** Wraps a command so that it runs on this machine. */
+        List<String> on(List<String> command) {
+            var whole = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
+            whole.addAll(command);
+            return whole;
+        }
+
         /** Waits until a request to the URL from this machine succeeds. */
         void awaitHealthy(String url) {
             var curl =
@@ -173,10 +201,10 @@ final class Site implements AutoCloseable {
 
         /** Starts any program. */
         Program start(String role, List<String> command) {
-            var whole = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
+            var whole = new ArrayList<String>();
             image.ifPresent(pod -> whole.addAll(pod.command(hosts.resolve(namespace))));
             whole.addAll(command);
-            var program = Program.startLogging(namespace + "-" + role, whole);
+            var program = Program.startLogging(namespace + "-" + role, on(whole));
             programs.add(program);
             return program;
         }

@@ -35,7 +35,7 @@ class StillProcessTest {
         }
         suspended.program().signal("CONT");
 
-        var other = peers.java("other", "GDD_MEM_SEED", suspended.address());
+        var other = peers.javaSeededBy(suspended, "other");
         TestPeers.awaitConverged(suspended, other);
         other.awaitPing(suspended);
     }
@@ -43,7 +43,7 @@ class StillProcessTest {
     @Test
     void aProcessThatStandsStillForThreeSecondsIsNotDropped() {
         var go = peers.go(GoLibrary.CURRENT, "go");
-        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java");
         var suspended = peers.javaProcess("still", "GDD_MEM_SEED", go.address());
         TestPeers.awaitConverged(go, java, suspended);
 
@@ -64,7 +64,7 @@ class StillProcessTest {
             Lane.soakOnly();
         }
         var go = peers.go(GoLibrary.CURRENT, "go");
-        var java = peers.java("java", "GDD_MEM_SEED", go.address());
+        var java = peers.javaSeededBy(go, "java");
         var suspended = peers.javaProcess("still", "GDD_MEM_SEED", go.address());
         TestPeers.awaitConverged(go, java, suspended);
 

@@ -42,6 +42,13 @@ final class TestPeers implements AutoCloseable {
         return track(Peer.java(name, address(), pairs(settings)));
     }
 
+    /** A node in this process that joins the cluster of a seed. */
+    Peer javaSeededBy(Peer seed, String name, String... settings) {
+        var all = pairs(settings);
+        all.put("GDD_MEM_SEED", seed.address());
+        return track(Peer.java(name, address(), all));
+    }
+
     Peer javaProcess(String name, String... settings) {
         return javaProcessAt(address(), name, settings);
     }

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
  */
 final class TestPrograms implements AfterEachCallback, AutoCloseable {
 
-    private final Optional<IsolatedHost> host;
+    private final Optional<Site.Host> host;
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
-    private TestPrograms(Optional<IsolatedHost> host) {
-        this.host = host;
-        host.ifPresent(running::push);
+    private TestPrograms(Optional<Site> site) {
+        site.ifPresent(running::push);
+        host = site.map(each -> each.host().withLocalMulticast());
     }
 
     /** Programs that call each other at fixed addresses. */
@@ -44,7 +44,7 @@ final class TestPrograms implements AfterEachCallback, AutoCloseable {
      * @throws org.opentest4j.TestAbortedException where that is not permitted
      */
     static TestPrograms onIsolatedHost() {
-        return new TestPrograms(Optional.of(IsolatedHost.open()));
+        return new TestPrograms(Optional.of(new Site()));
     }
 
     /** Starts a go-micro program in a role. */
@@ -72,9 +72,14 @@ final class TestPrograms implements AfterEachCallback, AutoCloseable {
 
     /** Starts a program, which ends when this is closed. */
     Program start(String name, List<String> command) {
-        var program = Program.start(name, host.map(each -> each.on(command)).orElse(command));
+        var program = Program.start(name, onHost(command));
         running.push(program);
         return program;
+    }
+
+    /** Wraps a command so that it runs where the programs do. */
+    List<String> onHost(List<String> command) {
+        return host.map(each -> each.on(command)).orElse(command);
     }
 
     /** Creates an application in this process, without starting it. */
