@@ -117,8 +117,7 @@ class JdbcDriverTest {
     private void assertRefused(Driver driver, String reason) {
         assertThatThrownBy(driver::get)
                 .isInstanceOf(Unreachable.class)
-                .hasMessageContaining(file().toString())
-                .hasMessageContaining(reason);
+                .hasMessageContainingAll(file().toString(), reason);
         assertThatThrownBy(() -> driver.start("provider", URL))
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining(reason);

@@ -18,8 +18,8 @@ class RedisDriverContractTest extends DriverContract {
     @AutoClose private RedisServer server;
 
     @BeforeEach
-    void startServer() throws Exception {
-        server = RedisServer.start(RedisServer.REDIS);
+    void startServer() {
+        server = RedisServer.start();
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Server;
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
+import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -35,7 +36,7 @@ class RedisDriverTest {
 
     private static final Duration SOON = Duration.ofSeconds(5);
 
-    @AutoClose private final RedisServer server = RedisServer.start(RedisServer.REDIS);
+    @AutoClose private final RedisServer server = RedisServer.start();
 
     @Test
     void anEntryHasTheFieldAndTheValueOfGosd() throws Exception {
@@ -89,7 +90,7 @@ class RedisDriverTest {
 
     @Test
     void theEnvironmentVariablesOfGosdApply() throws Exception {
-        try (var locked = RedisServer.start(RedisServer.REDIS, "--requirepass", "secret")) {
+        try (var locked = RedisServer.start("--requirepass", "secret")) {
             var variables =
                     Map.of(
                             "gosdRedisAddr", "127.0.0.1:" + locked.port(),
@@ -110,9 +111,7 @@ class RedisDriverTest {
 
     @Test
     void errorsOfRegistrationSurfaceAtOnce() throws Exception {
-        try (var replica =
-                RedisServer.start(
-                        RedisServer.REDIS, "--replicaof", "127.0.0.1", "" + server.port())) {
+        try (var replica = RedisServer.start("--replicaof", "127.0.0.1", "" + server.port())) {
             server.execute("SET", "gosd", "mine");
             for (var settings :
                     List.of(
@@ -138,43 +137,37 @@ class RedisDriverTest {
                     .isInstanceOf(ServiceException.class);
             driver.start("provider", "http://localhost:1");
             server.restart();
-            eventually(SOON, () -> server.execute("HLEN", "gosd").number() > 0);
+            eventually(SOON, () -> server.entries() > 0);
         }
     }
 
     @Test
     void anEntryThatCannotBeReachedIsRemovedOnlyOnDemand() throws Exception {
-        try (var gone = RedisServer.start(RedisServer.REDIS)) {
-            gone.kill();
-            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
-            server.execute("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
-            server.execute("HSET", "gosd", "consumer-1", "http://localhost:fake");
-            try (var patient = driver(server.settings())) {
-                assertThat(patient.get()).hasSize(3);
-            }
-            var after = Duration.ofMillis(600);
-            var removing = server.settings().with(GosdOptions.REMOVE_AFTER, after);
-            try (var one = driver(removing);
-                    var two = driver(removing)) {
-                eventually(
-                        SOON,
-                        () -> !one.get().containsKey("dead-1") && !two.get().containsKey("dead-1"));
-                assertThat(one.get()).containsOnlyKeys("alive-1", "consumer-1");
-            }
+        server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + FreePort.find());
+        server.execute("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
+        server.execute("HSET", "gosd", "consumer-1", "http://localhost:fake");
+        try (var patient = driver(server.settings())) {
+            assertThat(patient.get()).hasSize(3);
+        }
+        var after = Duration.ofMillis(600);
+        var removing = server.settings().with(GosdOptions.REMOVE_AFTER, after);
+        try (var one = driver(removing);
+                var two = driver(removing)) {
+            eventually(
+                    SOON,
+                    () -> !one.get().containsKey("dead-1") && !two.get().containsKey("dead-1"));
+            assertThat(one.get()).containsOnlyKeys("alive-1", "consumer-1");
         }
     }
 
     @Test
     void anEntryWithAnImpossiblePortDoesNotStopTheRemovalOfOthers() {
-        try (var gone = RedisServer.start(RedisServer.REDIS)) {
-            gone.kill();
-            server.execute("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
-            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
-            var after = Duration.ofMillis(300);
-            try (var driver = driver(server.settings().with(GosdOptions.REMOVE_AFTER, after))) {
-                eventually(Duration.ofSeconds(20), () -> !driver.get().containsKey("dead-1"));
-                assertThat(driver.get()).containsOnlyKeys("broken-1");
-            }
+        server.execute("HSET", "gosd", "broken-1", "http://127.0.0.1:99999");
+        server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + FreePort.find());
+        var after = Duration.ofMillis(300);
+        try (var driver = driver(server.settings().with(GosdOptions.REMOVE_AFTER, after))) {
+            eventually(Duration.ofSeconds(20), () -> !driver.get().containsKey("dead-1"));
+            assertThat(driver.get()).containsOnlyKeys("broken-1");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.redis.Monitor;
 import io.doudou.redis.RedisServer;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.JavaLauncher;
 
 import org.junit.jupiter.api.AfterEach;
@@ -35,10 +36,8 @@ class RemovalTest {
 
     @Test
     void anEntryIsRemovedOnceByOneOfSeveralProcesses() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var gone = RedisServer.start(RedisServer.REDIS)) {
-            gone.kill();
-            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + gone.port());
+        try (var server = RedisServer.start()) {
+            server.execute("HSET", "gosd", "dead-1", "http://127.0.0.1:" + FreePort.find());
             server.execute("HSET", "gosd", "alive-1", "http://127.0.0.1:" + server.port());
             try (var monitor = new Monitor(server)) {
                 for (int i = 0; i < PROCESSES; i++) {
@@ -51,7 +50,7 @@ class RemovalTest {
                         .filteredOn(words -> words.get(1).equals("gosd"))
                         .containsExactly(List.of("HDEL", "gosd", "dead-1"));
             }
-            assertThat(server.execute("HLEN", "gosd").number()).isEqualTo(1);
+            assertThat(server.entries()).isEqualTo(1);
         }
     }
 

@@ -49,7 +49,7 @@ class BrokerOutageTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Optional<String> BILLING = Optional.of("billing");
 
-    @AutoClose private final RedisServer server = RedisServer.start(RedisServer.REDIS);
+    @AutoClose private final RedisServer server = RedisServer.start();
 
     @Test
     void noAcknowledgedMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
@@ -282,7 +282,7 @@ class BrokerOutageTest {
         }
     }
 
-    private static Broker broker(Settings settings, int seed) {
+    static Broker broker(Settings settings, int seed) {
         return new RedisBroker(settings, Ticker.system(), new Random(seed));
     }
 

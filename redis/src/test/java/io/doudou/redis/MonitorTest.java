@@ -6,19 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
-import io.doudou.registry.Node;
-import io.doudou.registry.Service;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 
 /** Checks the commands that the registry sends, as the server sees them. */
 @Timeout(30)
@@ -29,7 +26,7 @@ class MonitorTest {
 
     @Test
     void strictlyNothingIsSentThatGosdDoesNotSend() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
+        try (var server = RedisServer.start()) {
             var strict =
                     server.settings()
                             .with(RedisOptions.DATABASE, 3)
@@ -49,17 +46,9 @@ class MonitorTest {
         }
     }
 
-    @Test
-    void withLeasesOnlyKeysOfTheListAreTouched() throws Exception {
-        onlyKeysOfTheListAreTouched(RedisServer.REDIS);
-    }
-
-    @Test
-    void whereFieldsExpireOnlyKeysOfTheListAreTouched() throws Exception {
-        onlyKeysOfTheListAreTouched(RedisServer.VALKEY);
-    }
-
-    private static void onlyKeysOfTheListAreTouched(RequiredTool tool) throws Exception {
+    @ParameterizedTest
+    @FieldSource("io.doudou.redis.RedisServer#KINDS")
+    void onlyKeysOfTheListAreTouched(RequiredTool tool) throws Exception {
         try (var server = RedisServer.start(tool);
                 var monitor = new Monitor(server)) {
             use(server.settings().with(RedisOptions.REFRESH, Duration.ofMillis(100)));
@@ -73,8 +62,8 @@ class MonitorTest {
     }
 
     private static void use(Settings settings) throws Exception {
-        var users = Service.of("users", List.of(new Node("a", "http://127.0.0.1:1", Map.of())));
-        try (var registry = new RedisRegistry(settings, Ticker.system(), new SplittableRandom(1));
+        var users = RedisOutageTest.service("users", "a");
+        try (var registry = RedisOutageTest.registry(settings, 1);
                 var watch = registry.watch("users")) {
             registry.register(users);
             registry.lookup("users");

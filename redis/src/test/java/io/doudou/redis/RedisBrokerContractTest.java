@@ -15,8 +15,8 @@ class RedisBrokerContractTest extends BrokerContract {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() throws Exception {
-        server = RedisServer.start(RedisServer.REDIS);
+    static void startServer() {
+        server = RedisServer.start();
     }
 
     @Override

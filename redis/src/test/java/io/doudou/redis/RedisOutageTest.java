@@ -9,20 +9,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
+import io.doudou.redis.list.Entry;
+import io.doudou.redis.list.EntryList;
+import io.doudou.redis.list.ListTiming;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.wire.Command;
 import io.doudou.redis.wire.Connection;
+import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Reply;
+import io.doudou.redis.wire.Server;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -40,36 +47,35 @@ class RedisOutageTest {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
+    @AutoClose private final RedisServer server = RedisServer.start();
+
     @ParameterizedTest
     @EnumSource
     void aServerThatComesBackEmptyKnowsAllNodesWithinFiveSeconds(RedisOptions.ListMode mode)
             throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var settings = server.settings().with(RedisOptions.LIST, mode);
-            try (var here = registry(settings, 1);
-                    var there = registry(settings, 2)) {
-                here.register(service("users", "a"));
-                there.register(service("users", "b"));
-                eventually(RECOVERY_MAX, () -> ids(here).size() == 2);
-                server.kill();
-                assertThat(ids(here)).as("what was known is still answered").hasSize(2);
-                server.restart();
-                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 2);
-            }
+        var settings = server.settings().with(RedisOptions.LIST, mode);
+        try (var here = registry(settings, 1);
+                var there = registry(settings, 2)) {
+            here.register(service("users", "a"));
+            there.register(service("users", "b"));
+            eventually(RECOVERY_MAX, () -> ids(here).size() == 2);
+            server.kill();
+            assertThat(ids(here)).as("what was known is still answered").hasSize(2);
+            server.restart();
+            eventually(RECOVERY_MAX, () -> server.entries() == 2);
         }
     }
 
     @Test
     void nodesAreKeptForAGracePeriodAfterTheServerLostItsData() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
+        try (var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
             here.register(service("users", "a"));
             server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             eventually(RECOVERY_MAX, () -> ids(here).size() == 2);
             server.kill();
             eventually(RECOVERY_MAX, () -> failed(here) > 0);
             server.restart();
-            eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+            eventually(RECOVERY_MAX, () -> server.entries() == 1);
             assertThat(ids(here)).as("at once").hasSize(2);
             eventually(RECOVERY_MAX.multipliedBy(2), () -> ids(here).equals(List.of("a")));
         }
@@ -78,41 +84,37 @@ class RedisOutageTest {
     @Test
     void aNodeThatRegistersWhileTheServerIsDownIsThereWithinFiveSecondsOfItsReturn()
             throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            server.kill();
-            try (var here = registry(server.settings(), 1)) {
-                here.register(service("users", "a"));
-                assertThat(here.watch("users").next().orElseThrow()).isNotEmpty();
-                server.restart();
-                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
-                eventually(RECOVERY_MAX, despiteOutages(() -> ids(here).size() == 1));
-            }
+        server.kill();
+        try (var here = registry(server.settings(), 1)) {
+            here.register(service("users", "a"));
+            assertThat(here.watch("users").next().orElseThrow()).isNotEmpty();
+            server.restart();
+            eventually(RECOVERY_MAX, () -> server.entries() == 1);
+            eventually(RECOVERY_MAX, despiteOutages(() -> ids(here).size() == 1));
         }
     }
 
     @Test
     void pausesGrowWhileTheServerIsDown() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            server.kill();
-            // With leases, the failing subscription to changes would cut pauses short.
-            var strict = server.settings().with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
-            try (var here = registry(strict, 1)) {
-                var began = Ticker.system().nanos();
-                here.register(service("users", "a"));
-                var before = attempts(here);
-                eventually(RECOVERY_MAX, () -> attempts(here) - before >= 4);
-                // The pauses are 0.1, 0.2 and 0.4 seconds, less a fifth.
-                assertThat(Ticker.system().nanos() - began)
-                        .isGreaterThan(Duration.ofMillis(500).toNanos());
-            }
+        server.kill();
+        // With leases, the failing subscription to changes would cut pauses short.
+        var strict = server.settings().with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
+        try (var here = registry(strict, 1)) {
+            var began = Ticker.system().nanos();
+            here.register(service("users", "a"));
+            var before = attempts(here);
+            eventually(RECOVERY_MAX, () -> attempts(here) - before >= 4);
+            // The pauses are 0.1, 0.2 and 0.4 seconds, less a fifth.
+            assertThat(Ticker.system().nanos() - began)
+                    .isGreaterThan(Duration.ofMillis(500).toNanos());
         }
     }
 
     /** Unlike a refused login, a BUSY reply does not fail the start. */
     @Test
     void aServerThatIsBusyIsWaitedForAndNotTakenForOneThatRefuses() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS, "--lua-time-limit", "10");
-                var script = server.client().open();
+        server.execute("CONFIG", "SET", "lua-time-limit", "10");
+        try (var script = server.client().open();
                 var rescue = server.client().open()) {
             script.send(List.of(Command.of("EVAL", "while true do end", "0")));
             eventually(RECOVERY_MAX, () -> isBusy(rescue));
@@ -120,7 +122,7 @@ class RedisOutageTest {
                 here.register(service("users", "a"));
                 rescue.execute(List.of(Command.of("SCRIPT", "KILL")));
                 eventually(RECOVERY_MAX, () -> !isBusy(rescue));
-                eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+                eventually(RECOVERY_MAX, () -> server.entries() == 1);
             }
         }
     }
@@ -137,21 +139,17 @@ class RedisOutageTest {
 
     @Test
     void aLookUpBeforeTheFirstResponseFailsWithTheReason() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            server.kill();
-            try (var here = registry(server.settings(), 1)) {
-                assertThatThrownBy(() -> here.lookup("users"))
-                        .isInstanceOf(Unreachable.class)
-                        .hasMessageContaining("127.0.0.1:" + server.port())
-                        .hasMessageContaining("GDD_REDIS_ADDRESS");
-            }
+        server.kill();
+        try (var here = registry(server.settings(), 1)) {
+            assertThatThrownBy(() -> here.lookup("users"))
+                    .isInstanceOf(Unreachable.class)
+                    .hasMessageContainingAll("127.0.0.1:" + server.port(), "GDD_REDIS_ADDRESS");
         }
     }
 
     @Test
     void anEmptyListIsNoFailure() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = registry(server.settings(), 1)) {
+        try (var here = registry(server.settings(), 1)) {
             try (var there = registry(server.settings(), 2)) {
                 there.register(service("users", "a"));
                 eventually(RECOVERY_MAX, () -> ids(here).size() == 1);
@@ -160,48 +158,48 @@ class RedisOutageTest {
         }
     }
 
-    @Test
-    void aCrashedNodeIsGoneAfterItsLeaseWhereOnlyKeysExpire() throws Exception {
-        aCrashedNodeIsGoneAfterItsLease(RedisServer.REDIS);
-    }
-
-    @Test
-    void aCrashedNodeIsGoneAfterItsLeaseWhereFieldsExpire() throws Exception {
-        aCrashedNodeIsGoneAfterItsLease(RedisServer.VALKEY);
-    }
-
     /**
      * The crashed node leaves behind the entry ending in ".5", whose lease is never renewed. The
      * entry ending in ".6" has no lease, and stays.
      */
-    private static void aCrashedNodeIsGoneAfterItsLease(RequiredTool tool) throws Exception {
-        try (var server = RedisServer.start(tool)) {
+    @ParameterizedTest
+    @FieldSource("io.doudou.redis.RedisServer#KINDS")
+    void aCrashedNodeIsGoneAfterItsLease(RequiredTool tool) throws Exception {
+        try (var own = RedisServer.start(tool)) {
             var settings =
-                    server.settings()
+                    own.settings()
                             .with(PluginOptions.REGISTER_TTL, Duration.ofSeconds(1))
                             .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(300));
-            server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
+            own.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             // Repeated if the short lease ends before the entries are counted.
             eventually(
                     () -> {
-                        CrashedNode.leave(settings, "users-20160315122936.5", "http://127.0.0.1:1");
-                        return server.execute("HLEN", "gosd").number() == 2;
+                        leaveEntry(settings, "users-20160315122936.5", "http://127.0.0.1:1");
+                        return own.entries() == 2;
                     });
             try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
                 eventually(RECOVERY_MAX, () -> ids(here).equals(List.of("users-20160315122936.6")));
                 // One field and its value. HLEN would still count fields that have just expired.
-                assertThat(server.execute("HGETALL", "gosd").list()).hasSize(2);
+                assertThat(own.execute("HGETALL", "gosd").list()).hasSize(2);
             }
+        }
+    }
+
+    /** Leaves the entry of a node that was killed right after it registered. */
+    private static void leaveEntry(Settings settings, String field, String url) {
+        try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system())) {
+            var ttl = ListTiming.of(settings).ttl();
+            new EntryList(redis, settings.get(RedisOptions.KEY), ttl)
+                    .add(new Entry(field, url, ""));
         }
     }
 
     @Test
     void anEntryThatAnotherProgramDeletesIsWrittenAgain() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
+        try (var here = registry(server.settings().with(RedisOptions.REFRESH, SECOND), 1)) {
             here.register(service("users", "a"));
             server.execute("DEL", "gosd");
-            eventually(RECOVERY_MAX, () -> server.execute("HLEN", "gosd").number() == 1);
+            eventually(RECOVERY_MAX, () -> server.entries() == 1);
         }
     }
 

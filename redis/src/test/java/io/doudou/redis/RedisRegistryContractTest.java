@@ -14,8 +14,8 @@ class RedisRegistryContractTest extends RegistryContract {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() throws Exception {
-        server = RedisServer.start(RedisServer.REDIS);
+    static void startServer() {
+        server = RedisServer.start();
     }
 
     @Override

@@ -23,10 +23,13 @@ import java.util.List;
  */
 public final class RedisServer implements AutoCloseable {
 
-    public static final RequiredTool REDIS = new RequiredTool("redis-server", "dev/tools");
+    static final RequiredTool REDIS = new RequiredTool("redis-server", "dev/tools");
 
     /** A server that can expire single fields of a hash. */
-    public static final RequiredTool VALKEY = RequiredTool.conda("valkey-server");
+    static final RequiredTool VALKEY = RequiredTool.conda("valkey-server");
+
+    /** For tests that run with each kind of server. */
+    static final List<RequiredTool> KINDS = List.of(REDIS, VALKEY);
 
     private final Path program;
     private final ServerProcess process = new ServerProcess("redis");
@@ -42,15 +45,20 @@ public final class RedisServer implements AutoCloseable {
     }
 
     /** Starts a server without persistence: it is empty after a restart. */
-    public static RedisServer start(RequiredTool tool, String... arguments) {
+    static RedisServer start(RequiredTool tool, String... arguments) {
         var server = new RedisServer(tool.require(), List.of(arguments));
         server.restart();
         return server;
     }
 
+    /** The same with Redis itself. */
+    public static RedisServer start(String... arguments) {
+        return start(REDIS, arguments);
+    }
+
     /** Starts a server that writes each change to disk before it confirms it. */
     static RedisServer startDurable() {
-        return start(REDIS, "--appendonly", "yes", "--appendfsync", "always");
+        return start("--appendonly", "yes", "--appendfsync", "always");
     }
 
     public void restart() {
@@ -97,6 +105,11 @@ public final class RedisServer implements AutoCloseable {
         return Settings.none()
                 .with(RedisOptions.ADDRESS, "127.0.0.1:" + port)
                 .with(RedisOptions.TIMEOUT, Duration.ofSeconds(10));
+    }
+
+    /** The number of entries in the registry's hash. */
+    public long entries() {
+        return execute("HLEN", "gosd").number();
     }
 
     public Reply execute(String... arguments) {

@@ -1,5 +1,6 @@
 package io.doudou.redis;
 
+import static io.doudou.redis.RedisOutageTest.service;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,6 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.Plugin;
 import io.doudou.plugin.PluginOptions;
-import io.doudou.plugin.RegistryPlugin;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
@@ -37,8 +37,8 @@ class RefusalsTest {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() throws Exception {
-        server = RedisServer.start(RedisServer.REDIS);
+    static void startServer() {
+        server = RedisServer.start();
     }
 
     @BeforeEach
@@ -50,7 +50,8 @@ class RefusalsTest {
     void thePluginsAreFoundByTheirName() {
         assertThat(ServiceLoader.load(Plugin.class))
                 .filteredOn(plugin -> plugin.name().equals("redis"))
-                .hasSize(2);
+                .hasSize(2)
+                .hasAtLeastOneElementOfType(RedisRegistryPlugin.class);
     }
 
     @Test
@@ -58,16 +59,14 @@ class RefusalsTest {
         var wrong = server.settings().with(RedisOptions.PASSWORD, "wrong");
         assertThatThrownBy(() -> open(wrong))
                 .isInstanceOf(Unreachable.class)
-                .hasMessageContaining("127.0.0.1:" + server.port())
-                .hasMessageContaining("GDD_REDIS_PASSWORD");
+                .hasMessageContainingAll("127.0.0.1:" + server.port(), "GDD_REDIS_PASSWORD");
     }
 
     @Test
     void aMissingPasswordFailsAtStartup() throws Exception {
-        try (var locked = RedisServer.start(RedisServer.REDIS, "--requirepass", "secret")) {
+        try (var locked = RedisServer.start("--requirepass", "secret")) {
             assertThatThrownBy(() -> open(locked.settings()))
-                    .hasMessageContaining("NOAUTH")
-                    .hasMessageContaining("GDD_REDIS_PASSWORD");
+                    .hasMessageContainingAll("NOAUTH", "GDD_REDIS_PASSWORD");
             open(locked.settings().with(RedisOptions.PASSWORD, "secret")).close();
         }
     }
@@ -77,46 +76,34 @@ class RefusalsTest {
         server.execute("SET", "gosd", "mine");
         assertThatThrownBy(() -> open(server.settings()))
                 .isInstanceOf(Unreachable.class)
-                .hasMessageContaining("WRONGTYPE")
-                .hasMessageContaining("GDD_REDIS_KEY");
+                .hasMessageContainingAll("WRONGTYPE", "GDD_REDIS_KEY");
     }
 
     @Test
     void aReplicaRefusesToRegister() throws Exception {
-        try (var replica =
-                RedisServer.start(
-                        RedisServer.REDIS, "--replicaof", "127.0.0.1", "" + server.port())) {
-            try (var registry = open(replica.settings())) {
-                assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
-                        .isInstanceOf(Unreachable.class)
-                        .hasMessageContaining("READONLY")
-                        .hasMessageContaining("replica");
-            }
+        try (var replica = RedisServer.start("--replicaof", "127.0.0.1", "" + server.port());
+                var registry = open(replica.settings())) {
+            assertThatThrownBy(() -> registry.register(service("users", "a")))
+                    .isInstanceOf(Unreachable.class)
+                    .hasMessageContainingAll("READONLY", "replica");
         }
     }
 
     @Test
     void missingPermissionsAreReported() {
         server.execute("ACL", "SETUSER", "guest", "on", ">pw", "~gosd*", "+ping", "+hgetall");
-        var guest =
-                server.settings()
-                        .with(RedisOptions.USER, "guest")
-                        .with(RedisOptions.PASSWORD, "pw")
-                        .with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
+        var guest = as("guest").with(RedisOptions.LIST, RedisOptions.ListMode.STRICT);
         try (var registry = open(guest)) {
-            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
-                    .hasMessageContaining("NOPERM")
-                    .hasMessageContaining("allow GDD_REDIS_USER");
+            assertThatThrownBy(() -> registry.register(service("users", "a")))
+                    .hasMessageContainingAll("NOPERM", "allow GDD_REDIS_USER");
         }
     }
 
     @Test
     void aUserWhoMayNotPublishChangesLeavesNothingBehind() {
         server.execute("ACL", "SETUSER", "mute", "on", ">pw", "~gosd*", "+@all", "resetchannels");
-        var mute =
-                server.settings().with(RedisOptions.USER, "mute").with(RedisOptions.PASSWORD, "pw");
-        try (var registry = open(mute)) {
-            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
+        try (var registry = open(as("mute"))) {
+            assertThatThrownBy(() -> registry.register(service("users", "a")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("&gosd:changes");
             assertThat(server.execute("KEYS", "*").list()).isEmpty();
@@ -126,20 +113,16 @@ class RefusalsTest {
     @Test
     void aNodeStaysRegisteredWhenRegisteringItAgainIsRefused() {
         server.execute("ACL", "SETUSER", "clerk", "on", ">pw", "~*", "&*", "+@all");
-        var clerk =
-                server.settings()
-                        .with(RedisOptions.USER, "clerk")
-                        .with(RedisOptions.PASSWORD, "pw")
-                        .with(RedisOptions.REFRESH, Duration.ofMillis(200));
+        var clerk = as("clerk").with(RedisOptions.REFRESH, Duration.ofMillis(200));
         try (var registry = open(clerk)) {
-            registry.register(RedisOutageTest.service("users", "a"));
+            registry.register(service("users", "a"));
             server.execute("ACL", "SETUSER", "clerk", "-hset");
-            assertThatThrownBy(() -> registry.register(RedisOutageTest.service("users", "a")))
+            assertThatThrownBy(() -> registry.register(service("users", "a")))
                     .hasMessageContaining("NOPERM");
             server.execute("ACL", "SETUSER", "clerk", "+hset");
             // As when its lease ends.
             server.execute("DEL", "gosd");
-            eventually(() -> server.execute("HLEN", "gosd").number() == 1);
+            eventually(() -> server.entries() == 1);
         }
     }
 
@@ -149,7 +132,7 @@ class RefusalsTest {
         var address = "redis://shop:p%%40ss%%2Fw0rd@127.0.0.1:%d/3".formatted(server.port());
         var settings = Settings.none().with(RedisOptions.ADDRESS, address);
         try (var registry = open(settings)) {
-            registry.register(RedisOutageTest.service("users", "a"));
+            registry.register(service("users", "a"));
             assertThat(server.execute("INFO", "keyspace").text()).contains("db3:");
         }
     }
@@ -169,7 +152,7 @@ class RefusalsTest {
 
     @Test
     void aServerThatMustBeThereAndIsNotFailsAtStartup() throws Exception {
-        try (var gone = RedisServer.start(RedisServer.REDIS)) {
+        try (var gone = RedisServer.start()) {
             gone.kill();
             open(gone.settings()).close();
             assertThatThrownBy(() -> open(gone.settings().with(RedisOptions.REQUIRED, true)))
@@ -235,14 +218,11 @@ class RefusalsTest {
         }
     }
 
+    private static Settings as(String user) {
+        return server.settings().with(RedisOptions.USER, user).with(RedisOptions.PASSWORD, "pw");
+    }
+
     private static Registry open(Settings settings) {
-        return ServiceLoader.load(Plugin.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(plugin -> plugin.name().equals("redis"))
-                .filter(RegistryPlugin.class::isInstance)
-                .map(RegistryPlugin.class::cast)
-                .findFirst()
-                .orElseThrow()
-                .open(settings);
+        return new RedisRegistryPlugin().open(settings);
     }
 }

@@ -1,23 +1,19 @@
 package io.doudou.redis;
 
+import static io.doudou.redis.RedisOutageTest.registry;
+
 import io.doudou.registry.Registry;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Service;
 import io.doudou.registry.Watch;
-import io.doudou.time.Ticker;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** Registers with one registry and looks up with another, so that all data pass through Redis. */
 record RegistryPair(Registry writer, Registry reader) implements Registry {
 
     static RegistryPair open(RedisServer server) {
-        return new RegistryPair(end(server, 1), end(server, 2));
-    }
-
-    private static Registry end(RedisServer server, int seed) {
-        return new RedisRegistry(server.settings(), Ticker.system(), new SplittableRandom(seed));
+        return new RegistryPair(registry(server.settings(), 1), registry(server.settings(), 2));
     }
 
     @Override

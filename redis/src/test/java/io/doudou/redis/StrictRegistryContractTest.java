@@ -16,8 +16,8 @@ class StrictRegistryContractTest extends RegistryContract {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() throws Exception {
-        server = RedisServer.start(RedisServer.REDIS);
+    static void startServer() {
+        server = RedisServer.start();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.doudou.redis;
 
+import static io.doudou.redis.RedisOutageTest.ids;
+import static io.doudou.redis.RedisOutageTest.registry;
+import static io.doudou.redis.RedisOutageTest.service;
 import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +14,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.testkit.Certificate;
-import io.doudou.testkit.ServerProcess;
+import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -35,10 +38,10 @@ class TlsTest {
     @Test
     void servicesAndMessagesGoToAServerWhoseCertificateIsTrusted() throws Exception {
         var settings = start(LOCAL_IP);
-        try (var registry = RedisOutageTest.registry(settings, 1);
+        try (var registry = registry(settings, 1);
                 var broker = new RedisBroker(settings, Ticker.system(), new Random(2))) {
-            registry.register(RedisOutageTest.service("users", "a"));
-            assertThat(RedisOutageTest.ids(registry)).containsExactly("a");
+            registry.register(service("users", "a"));
+            assertThat(ids(registry)).containsExactly("a");
             var got = received(broker, "orders", Terms.alone());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
@@ -49,10 +52,9 @@ class TlsTest {
     void anAddressMaySayThatConnectionsAreEncrypted() throws Exception {
         var secure = start(LOCAL_IP).with(RedisOptions.TLS, false);
         var address = "rediss://" + secure.get(RedisOptions.ADDRESS) + "/";
-        try (var registry =
-                RedisOutageTest.registry(secure.with(RedisOptions.ADDRESS, address), 1)) {
-            registry.register(RedisOutageTest.service("users", "a"));
-            assertThat(RedisOutageTest.ids(registry)).containsExactly("a");
+        try (var registry = registry(secure.with(RedisOptions.ADDRESS, address), 1)) {
+            registry.register(service("users", "a"));
+            assertThat(ids(registry)).containsExactly("a");
         }
     }
 
@@ -78,7 +80,7 @@ class TlsTest {
                 Settings.none()
                         .with(RedisOptions.TLS, true)
                         .with(RedisOptions.TRUST, file.toString());
-        assertThatThrownBy(() -> RedisOutageTest.registry(settings, 1))
+        assertThatThrownBy(() -> registry(settings, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("GDD_REDIS_TRUST", file.toString());
     }
@@ -86,10 +88,9 @@ class TlsTest {
     /** Starts a TLS server with a trusted certificate for these names. */
     private Settings start(String names) throws Exception {
         var certificate = Certificate.make(folder, names);
-        var port = ServerProcess.freePort();
+        var port = FreePort.find();
         server =
                 RedisServer.start(
-                        RedisServer.REDIS,
                         "--tls-port",
                         "" + port,
                         "--tls-cert-file",
@@ -107,7 +108,7 @@ class TlsTest {
     }
 
     private static void refuses(Settings settings, String reason) {
-        try (var registry = RedisOutageTest.registry(settings, 1)) {
+        try (var registry = registry(settings, 1)) {
             assertThatThrownBy(() -> registry.lookup("users"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(reason);

@@ -1,5 +1,9 @@
 package io.doudou.redis;
 
+import static io.doudou.redis.BrokerOutageTest.broker;
+import static io.doudou.redis.RedisOutageTest.ids;
+import static io.doudou.redis.RedisOutageTest.registry;
+import static io.doudou.redis.RedisOutageTest.service;
 import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
@@ -14,7 +18,6 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.stream.TopicStream;
@@ -24,15 +27,17 @@ import io.doudou.redis.wire.Server;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 
 /** Tests a reachable server that for a while refuses logins, is slow, or is out of memory. */
@@ -41,67 +46,65 @@ class TroubledServerTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);
 
+    @AutoClose private RedisServer server;
+
     @Test
     void everythingGoesOnWhenTheServerHadRefusedTheLoginForAWhile() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS, "--requirepass", "right")) {
-            var settings = server.settings().with(RedisOptions.PASSWORD, "right");
-            try (var here = RedisOutageTest.registry(settings, 1);
-                    var broker = broker(settings, 1)) {
-                here.register(RedisOutageTest.service("users", "a"));
-                assertThat(RedisOutageTest.ids(here)).containsExactly("a");
-                var got = subscribed(broker);
-                server.execute("CONFIG", "SET", "requirepass", "other");
-                server.execute("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
-                server.execute("CLIENT", "KILL", "TYPE", "pubsub");
-                eventually(SOON, () -> isRefused(broker, "GDD_REDIS_PASSWORD"));
-                assertThat(RedisOutageTest.ids(here)).as("what was known").containsExactly("a");
-                eventually(SOON, () -> isFailing(broker.workers()));
-                eventually(SOON, () -> isFailing(here.workers()));
-                server.execute("DEL", "gosd");
-                server.execute("CONFIG", "SET", "requirepass", "right");
-                eventually(SOON, () -> server.execute("HLEN", "gosd").number() == 1);
-                eventually(SOON, () -> isReceived(broker, got));
-                eventually(SOON, () -> !isFailing(broker.workers()));
-                eventually(SOON, () -> !isFailing(here.workers()));
-            }
+        server = RedisServer.start("--requirepass", "right");
+        var settings = server.settings().with(RedisOptions.PASSWORD, "right");
+        try (var here = registry(settings, 1);
+                var broker = broker(settings, 1)) {
+            here.register(service("users", "a"));
+            assertThat(ids(here)).containsExactly("a");
+            var got = subscribed(broker);
+            server.execute("CONFIG", "SET", "requirepass", "other");
+            server.execute("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
+            server.execute("CLIENT", "KILL", "TYPE", "pubsub");
+            eventually(SOON, () -> isRefused(broker, "GDD_REDIS_PASSWORD"));
+            assertThat(ids(here)).as("what was known").containsExactly("a");
+            eventually(SOON, () -> isFailing(broker.workers()));
+            eventually(SOON, () -> isFailing(here.workers()));
+            server.execute("DEL", "gosd");
+            server.execute("CONFIG", "SET", "requirepass", "right");
+            eventually(SOON, () -> server.entries() == 1);
+            eventually(SOON, () -> isReceived(broker, got));
+            eventually(SOON, () -> !isFailing(broker.workers()));
+            eventually(SOON, () -> !isFailing(here.workers()));
         }
     }
 
     @Test
     void callsToASlowServerTimeOutAndSubscriptionsContinue() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
-            try (var here = RedisOutageTest.registry(settings, 1);
-                    var broker = broker(settings, 1)) {
-                here.register(RedisOutageTest.service("users", "a"));
-                var got = subscribed(broker);
-                eventually(SOON, () -> isReceived(broker, got));
-                eventually(
-                        SOON, despiteOutages(() -> RedisOutageTest.ids(here).equals(List.of("a"))));
-                server.signal("STOP");
-                assertThatThrownBy(() -> broker.publish("orders", Message.of("late")))
-                        .isInstanceOf(ServiceException.class)
-                        .hasMessageContaining("127.0.0.1:" + server.port());
-                assertThat(RedisOutageTest.ids(here)).as("what was known").containsExactly("a");
-                got.clear();
-                server.signal("CONT");
-                eventually(SOON, () -> isReceived(broker, got));
-            }
+        server = RedisServer.start();
+        var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
+        try (var here = registry(settings, 1);
+                var broker = broker(settings, 1)) {
+            here.register(service("users", "a"));
+            var got = subscribed(broker);
+            eventually(SOON, () -> isReceived(broker, got));
+            eventually(SOON, despiteOutages(() -> ids(here).equals(List.of("a"))));
+            server.signal("STOP");
+            assertThatThrownBy(() -> broker.publish("orders", Message.of("late")))
+                    .isInstanceOf(ServiceException.class)
+                    .hasMessageContaining("127.0.0.1:" + server.port());
+            assertThat(ids(here)).as("what was known").containsExactly("a");
+            got.clear();
+            server.signal("CONT");
+            eventually(SOON, () -> isReceived(broker, got));
         }
     }
 
     @Test
     void readingPendingMessagesFromAServerThatHangsTimesOut() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
-            try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system());
-                    var connection = connected(redis)) {
-                var stream = new TopicStream(redis, "orders", 10);
-                var member = TopicStream.member(Optional.empty(), "a");
-                server.signal("STOP");
-                assertThatThrownBy(() -> stream.read(connection, member, "0", 1, Duration.ZERO))
-                        .isInstanceOf(SocketTimeoutException.class);
-            }
+        server = RedisServer.start();
+        var settings = server.settings().with(RedisOptions.TIMEOUT, Duration.ofMillis(300));
+        try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system());
+                var connection = connected(redis)) {
+            var stream = new TopicStream(redis, "orders", 10);
+            var member = TopicStream.member(Optional.empty(), "a");
+            server.signal("STOP");
+            assertThatThrownBy(() -> stream.read(connection, member, "0", 1, Duration.ZERO))
+                    .isInstanceOf(SocketTimeoutException.class);
         }
     }
 
@@ -112,42 +115,33 @@ class TroubledServerTest {
         return opened.getFirst();
     }
 
-    @Test
-    void aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas() throws Exception {
-        aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas(RedisServer.REDIS);
-    }
-
-    @Test
-    void aFullServerWithExpiringFieldsKeepsNodesToo() throws Exception {
-        aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas(RedisServer.VALKEY);
-    }
-
-    private static void aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas(RequiredTool tool)
+    @ParameterizedTest
+    @FieldSource("io.doudou.redis.RedisServer#KINDS")
+    void aServerWhoseMemoryIsFullKeepsNodesAndDeliversWhatItHas(RequiredTool tool)
             throws Exception {
-        try (var server = RedisServer.start(tool)) {
-            var ttl = Duration.ofSeconds(3);
-            var settings =
-                    server.settings()
-                            .with(PluginOptions.REGISTER_TTL, ttl)
-                            .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(200));
-            try (var here = RedisOutageTest.registry(settings, 1);
-                    var there = RedisOutageTest.registry(settings, 2);
-                    var broker = broker(settings, 1)) {
-                here.register(RedisOutageTest.service("users", "a"));
-                eventually(SOON, () -> RedisOutageTest.ids(there).size() == 1);
-                var got = subscribed(broker);
-                server.execute("CONFIG", "SET", "maxmemory", "1");
-                assertThatThrownBy(() -> broker.publish("orders", Message.of("too much")))
-                        .isInstanceOf(Unreachable.class)
-                        .hasMessageContaining("maxmemory");
-                there.register(RedisOutageTest.service("users", "b"));
-                var full = Ticker.system().nanos();
-                eventually(SOON, () -> isPast(full, ttl));
-                assertThat(server.execute("HVALS", "gosd").list()).as("after its lease").hasSize(1);
-                server.execute("CONFIG", "SET", "maxmemory", "0");
-                eventually(SOON, () -> server.execute("HLEN", "gosd").number() == 2);
-                eventually(SOON, () -> isReceived(broker, got));
-            }
+        server = RedisServer.start(tool);
+        var ttl = Duration.ofSeconds(3);
+        var settings =
+                server.settings()
+                        .with(PluginOptions.REGISTER_TTL, ttl)
+                        .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(200));
+        try (var here = registry(settings, 1);
+                var there = registry(settings, 2);
+                var broker = broker(settings, 1)) {
+            here.register(service("users", "a"));
+            eventually(SOON, () -> ids(there).size() == 1);
+            var got = subscribed(broker);
+            server.execute("CONFIG", "SET", "maxmemory", "1");
+            assertThatThrownBy(() -> broker.publish("orders", Message.of("too much")))
+                    .isInstanceOf(Unreachable.class)
+                    .hasMessageContaining("maxmemory");
+            there.register(service("users", "b"));
+            var full = Ticker.system().nanos();
+            eventually(SOON, () -> isPast(full, ttl));
+            assertThat(server.execute("HVALS", "gosd").list()).as("after its lease").hasSize(1);
+            server.execute("CONFIG", "SET", "maxmemory", "0");
+            eventually(SOON, () -> server.entries() == 2);
+            eventually(SOON, () -> isReceived(broker, got));
         }
     }
 
@@ -157,18 +151,13 @@ class TroubledServerTest {
 
     @Test
     void anIntervalAloneIsEnoughToRegister() throws Exception {
-        try (var server = RedisServer.start(RedisServer.REDIS)) {
-            var interval = Duration.ofSeconds(15);
-            var settings = server.settings().with(PluginOptions.REGISTER_INTERVAL, interval);
-            try (var here = new RedisRegistryPlugin().open(settings)) {
-                here.register(RedisOutageTest.service("users", "a"));
-                assertThat(server.execute("HLEN", "gosd").number()).isEqualTo(1);
-            }
+        server = RedisServer.start();
+        var interval = Duration.ofSeconds(15);
+        var settings = server.settings().with(PluginOptions.REGISTER_INTERVAL, interval);
+        try (var here = new RedisRegistryPlugin().open(settings)) {
+            here.register(service("users", "a"));
+            assertThat(server.entries()).isEqualTo(1);
         }
-    }
-
-    private static Broker broker(Settings settings, int seed) {
-        return new RedisBroker(settings, Ticker.system(), new Random(seed));
     }
 
     private static Set<String> subscribed(Broker broker) {

@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import static io.doudou.redis.RedisOutageTest.ids;
+import static io.doudou.redis.RedisOutageTest.service;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.received;
 
@@ -11,6 +13,7 @@ import io.doudou.redis.option.RedisOptions;
 import io.doudou.task.WorkerStatus;
 import io.doudou.testkit.FailingTicker;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,11 +27,12 @@ class UnexpectedFailuresTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);
 
+    @AutoClose private final RedisServer server = RedisServer.start();
+
     @Test
     void aSubscriptionGoesOn() throws Exception {
         var ticker = new FailingTicker("doudou-redis-subscription");
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var broker = new RedisBroker(server.settings(), ticker, new Random(1))) {
+        try (var broker = new RedisBroker(server.settings(), ticker, new Random(1))) {
             var got = received(broker, "orders", Terms.queue("billing"));
             ticker.fail();
             broker.publish("orders", Message.of("after"));
@@ -43,17 +47,12 @@ class UnexpectedFailuresTest {
     @Test
     void theListIsStillKeptUpToDate() throws Exception {
         var ticker = new FailingTicker("doudou-redis");
-        try (var server = RedisServer.start(RedisServer.REDIS);
-                var registry =
-                        new RedisRegistry(
-                                server.settings()
-                                        .with(RedisOptions.REFRESH, Duration.ofMillis(200)),
-                                ticker,
-                                new SplittableRandom(1))) {
-            registry.register(RedisOutageTest.service("users", "a"));
+        var settings = server.settings().with(RedisOptions.REFRESH, Duration.ofMillis(200));
+        try (var registry = new RedisRegistry(settings, ticker, new SplittableRandom(1))) {
+            registry.register(service("users", "a"));
             ticker.fail();
             server.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
-            eventually(SOON, () -> RedisOutageTest.ids(registry).size() == 2);
+            eventually(SOON, () -> ids(registry).size() == 2);
             eventually(
                     SOON, () -> registry.workers().stream().anyMatch(each -> each.restarts() == 1));
         }

@@ -14,7 +14,7 @@ class ValkeyRegistryContractTest extends RegistryContract {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() throws Exception {
+    static void startServer() {
         server = RedisServer.start(RedisServer.VALKEY);
     }
 
