@@ -2,13 +2,11 @@ package io.doudou.consul;
 
 import io.doudou.registry.Registry;
 import io.doudou.testkit.RegistryContract;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.time.Duration;
-import java.util.Random;
 
 /** A registry in a real agent. */
 class ConsulRegistryContractTest extends RegistryContract {
@@ -23,7 +21,7 @@ class ConsulRegistryContractTest extends RegistryContract {
     @Override
     protected Registry open() {
         server.deregisterAll();
-        return new ConsulRegistry(server.settings(), Ticker.system(), new Random(1));
+        return ConsulServer.open(server.settings());
     }
 
     /** An agent reports changes to its server with a short delay. */

@@ -1,14 +1,13 @@
 package io.doudou.consul;
 
+import static io.doudou.consul.ConsulServer.open;
 import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Settings;
 import io.doudou.registry.Node;
-import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
@@ -20,16 +19,10 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** Registration at a real agent, also when it refuses, loses its data or is down. */
 @Timeout(90)
 class ConsulRegistryServerTest {
-
-    private static final String DENY_BY_DEFAULT =
-            """
-            acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
-            """;
 
     private static final Service USERS =
             Service.of("users", List.of(node("users-1", "http://127.0.0.1:6060")));
@@ -132,7 +125,7 @@ class ConsulRegistryServerTest {
 
     @Test
     void aProgramStartsWhileTheAgentIsDown() throws Exception {
-        server = ConsulServer.prepare();
+        server = new ConsulServer();
         try (var registry = open(server.settings());
                 var watch = registry.watch("users")) {
             registry.register(USERS);
@@ -144,8 +137,7 @@ class ConsulRegistryServerTest {
 
     @Test
     void aRefusalSaysWhichTokenIsMissing() {
-        server = ConsulServer.start(DENY_BY_DEFAULT);
-        server.await("/v1/acl/token/self?token=root", "AccessorID");
+        server = ConsulServer.startWithAcls();
         try (var anonymous = open(server.settings())) {
             assertThatThrownBy(() -> anonymous.register(USERS))
                     .isInstanceOf(Unreachable.class)
@@ -159,8 +151,7 @@ class ConsulRegistryServerTest {
 
     @Test
     void aTokenWithoutReadPermissionGetsAnErrorAndNotAnEmptyList() {
-        server = ConsulServer.start(DENY_BY_DEFAULT);
-        server.await("/v1/acl/token/self?token=root", "AccessorID");
+        server = ConsulServer.startWithAcls();
         var token =
                 server.put("/v1/acl/token", "{}", "X-Consul-Token", "root")
                         .replaceAll("(?s).*\"SecretID\":\\s*\"([^\"]+)\".*", "$1");
@@ -205,7 +196,7 @@ class ConsulRegistryServerTest {
     @Test
     void withoutALeaderALookUpFailsAndRegistrationIsDeferred() {
         server =
-                ConsulServer.prepare(
+                new ConsulServer(
                         "bootstrap_expect = 2", "performance { rpc_hold_timeout = \"100ms\" }");
         server.begin();
         server.await("/v1/agent/self", "Config");
@@ -217,10 +208,6 @@ class ConsulRegistryServerTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("leader");
         }
-    }
-
-    private static Registry open(Settings settings) {
-        return new ConsulRegistry(settings, Ticker.system(), new Random(1));
     }
 
     private static Service greeter(String version, Node node) {

@@ -3,8 +3,11 @@ package io.doudou.consul;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
+import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.net.URI;
@@ -14,41 +17,28 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 /** A real Consul agent: the only server of its datacenter, on free ports, in an empty directory. */
 final class ConsulServer implements AutoCloseable {
 
     private static final RequiredTool PROGRAM = RequiredTool.go("consul");
 
-    private final ServerProcess process;
-    private final int port;
+    private static final String DENY_BY_DEFAULT =
+            """
+            acl { enabled = true default_policy = "deny"
+                  tokens { initial_management = "root" master = "root" } }
+            """;
+
+    private final String program = PROGRAM.require().toString();
+    private final ServerProcess process = new ServerProcess("consul");
+    private final int port = FreePort.find();
     private final List<String> command;
     private final HttpClient http = HttpClient.newHttpClient();
 
-    private ConsulServer(ServerProcess process, int port, List<String> command) {
-        this.process = process;
-        this.port = port;
-        this.command = command;
-    }
-
-    /**
-     * Starts an agent, and waits until it is the leader.
-     *
-     * @throws org.opentest4j.TestAbortedException when the program is missing
-     */
-    static ConsulServer start(String... configuration) {
-        var server = prepare(configuration);
-        server.begin();
-        server.await("/v1/status/leader", ":");
-        return server;
-    }
-
     /** An agent that has its ports and is not started yet. */
-    static ConsulServer prepare(String... configuration) {
-        var program = PROGRAM.require().toString();
-        var process = new ServerProcess("consul");
-        var port = ServerProcess.freePort();
-        var command =
+    ConsulServer(String... configuration) {
+        command =
                 new ArrayList<>(
                         List.of(
                                 program,
@@ -61,9 +51,9 @@ final class ConsulServer implements AutoCloseable {
                                 "-client=127.0.0.1",
                                 "-data-dir=" + process.folder().resolve("data"),
                                 "-http-port=" + port,
-                                "-serf-lan-port=" + ServerProcess.freePort(),
+                                "-serf-lan-port=" + FreePort.find(),
                                 "-serf-wan-port=-1",
-                                "-server-port=" + ServerProcess.freePort(),
+                                "-server-port=" + FreePort.find(),
                                 "-dns-port=-1",
                                 "-hcl=ports { grpc = -1 }",
                                 "-hcl=performance { raft_multiplier = 1 }",
@@ -71,7 +61,29 @@ final class ConsulServer implements AutoCloseable {
         for (var line : configuration) {
             command.add("-hcl=" + line);
         }
-        return new ConsulServer(process, port, command);
+    }
+
+    /**
+     * Starts an agent, and waits until it is the leader.
+     *
+     * @throws org.opentest4j.TestAbortedException when the program is missing
+     */
+    static ConsulServer start(String... configuration) {
+        var server = new ConsulServer(configuration);
+        server.begin();
+        server.await("/v1/status/leader", ":");
+        return server;
+    }
+
+    /** Starts an agent that denies everything by default; the token {@code root} has all rights. */
+    static ConsulServer startWithAcls() {
+        var server = start(DENY_BY_DEFAULT);
+        server.await("/v1/acl/token/self?token=root", "AccessorID");
+        return server;
+    }
+
+    static Registry open(Settings settings) {
+        return new ConsulRegistry(settings, Ticker.system(), new Random(1));
     }
 
     void begin() {

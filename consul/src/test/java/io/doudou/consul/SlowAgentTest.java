@@ -1,5 +1,7 @@
 package io.doudou.consul;
 
+import static io.doudou.consul.ConsulServer.open;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
@@ -26,6 +28,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -84,7 +87,7 @@ class SlowAgentTest {
                     exchange.close();
                 });
         var settings = settings().with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(100));
-        try (var registry = new ConsulRegistry(settings, Ticker.system(), new Random(1))) {
+        try (var registry = open(settings)) {
             registry.register(service("users"));
             renewed.await();
             registry.register(service("orders"));
@@ -104,8 +107,8 @@ class SlowAgentTest {
                     }
 
                     @Override
-                    public java.time.Instant now() {
-                        return java.time.Instant.EPOCH;
+                    public Instant now() {
+                        return Instant.EPOCH;
                     }
 
                     @Override
@@ -127,7 +130,7 @@ class SlowAgentTest {
     void aRegistrationIsRepeatedWhileTheAgentIsBusy(int status) {
         agent.createContext(
                 "/v1/agent/service/register", HttpHandlers.of(status, new Headers(), ""));
-        try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1))) {
+        try (var registry = open(settings())) {
             registry.register(service("users"));
             assertThat(registry.workers().toString()).contains("register users-1: " + status);
         }
@@ -137,7 +140,7 @@ class SlowAgentTest {
     @Test
     void nodesThatAreBrieflyMissingAfterAnOutageAreKept() throws Exception {
         respondWith("[" + ONE + "]", "", "[" + ONE + "]", "[]");
-        try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1));
+        try (var registry = open(settings());
                 var watch = registry.watch("users")) {
             assertNeverEmpty(watch);
         }
@@ -146,7 +149,7 @@ class SlowAgentTest {
     @Test
     void aWatchStartedDuringAnOutageKeepsTheNodesOfTheLastLookUp() throws Exception {
         respondWith("[" + ONE + "]", "", "[]");
-        try (var registry = new ConsulRegistry(settings(), Ticker.system(), new Random(1))) {
+        try (var registry = open(settings())) {
             assertThat(registry.lookup("users")).hasSize(1);
             try (var watch = registry.watch("users")) {
                 assertNeverEmpty(watch);

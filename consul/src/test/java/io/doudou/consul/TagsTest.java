@@ -2,13 +2,19 @@ package io.doudou.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.registry.Endpoint;
 import io.doudou.registry.Shape;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.InflaterInputStream;
 
 /** The encoding of tags, checked against test vectors in go-micro's format. */
 class TagsTest {
@@ -55,10 +61,10 @@ class TagsTest {
     }
 
     @Test
-    void theEndpointOfTheGreeterIsWrittenByteForByte() {
+    void theEndpointOfTheGreeterIsWrittenByteForByte() throws IOException {
         var written = Tags.read(List.of(HELLO)).texts().getFirst();
-        assertThat(CompressedTags.text(written))
-                .isEqualTo(CompressedTags.text(HELLO))
+        assertThat(decompressed(written))
+                .isEqualTo(decompressed(HELLO))
                 .startsWith("{\"name\":\"Greeter.Hello\",\"request\":{\"name\":\"HelloRequest\"")
                 .endsWith("\"values\":null}]},\"metadata\":{\"stream\":\"false\"}}");
     }
@@ -111,5 +117,13 @@ class TagsTest {
         var huge = new Tags("x".repeat(2 << 20), List.of(), Map.of()).texts();
         assertThat(huge.getFirst()).hasSizeLessThan(10_000);
         assertThat(Tags.read(huge).version()).isEmpty();
+    }
+
+    /** Decompresses a tag with the JDK only, for comparison. */
+    private static String decompressed(String tag) throws IOException {
+        var bytes = HexFormat.of().parseHex(tag.substring(2));
+        try (var in = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
     }
 }

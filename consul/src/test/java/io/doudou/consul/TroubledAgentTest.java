@@ -1,5 +1,6 @@
 package io.doudou.consul;
 
+import static io.doudou.consul.ConsulServer.open;
 import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
@@ -9,12 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -23,18 +22,12 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** A real agent that refuses the token, or does not respond for a while. */
 @Timeout(90)
 class TroubledAgentTest {
 
     private static final String TOKEN = "9d1a3a1c-5f3e-4b51-9ad5-8a0b4f1f7a11";
-
-    private static final String DENY_BY_DEFAULT =
-            """
-            acl { enabled = true default_policy = "deny" tokens { initial_management = "root" master = "root" } }
-            """;
 
     private static final Service USERS =
             Service.of("users", List.of(new Node("users-1", "http://127.0.0.1:6060", Map.of())));
@@ -43,8 +36,7 @@ class TroubledAgentTest {
 
     @Test
     void heartbeatsResumeAfterTheTokenWasRefusedForAWhile() throws Exception {
-        server = ConsulServer.start(DENY_BY_DEFAULT);
-        server.await("/v1/acl/token/self?token=root", "AccessorID");
+        server = ConsulServer.startWithAcls();
         var accessor = createToken();
         var settings =
                 server.settings()
@@ -125,9 +117,5 @@ class TroubledAgentTest {
             registry.register(USERS);
             assertThat(registry.lookup("users")).containsExactly(USERS);
         }
-    }
-
-    private static Registry open(Settings settings) {
-        return new ConsulRegistry(settings, Ticker.system(), new Random(1));
     }
 }

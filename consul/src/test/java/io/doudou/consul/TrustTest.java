@@ -1,5 +1,7 @@
 package io.doudou.consul;
 
+import static io.doudou.consul.ConsulServer.open;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,8 +10,7 @@ import io.doudou.option.Settings;
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.testkit.Certificate;
-import io.doudou.testkit.ServerProcess;
-import io.doudou.time.Ticker;
+import io.doudou.testkit.FreePort;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** Certificate verification for an agent with TLS. */
 class TrustTest {
@@ -31,7 +31,7 @@ class TrustTest {
     @BeforeEach
     void startAgent(@TempDir Path folder) throws Exception {
         certificate = Certificate.make(folder, "ip:127.0.0.1");
-        var port = ServerProcess.freePort();
+        var port = FreePort.find();
         agent =
                 ConsulServer.start(
                         "ports { https = %d }".formatted(port),
@@ -43,7 +43,7 @@ class TrustTest {
     @Test
     void anAgentWhoseCertificateIsInTheFileIsTrusted() {
         var trusting = secure.with(ConsulOptions.TRUST, certificate.certificate().toString());
-        try (var registry = registry(trusting)) {
+        try (var registry = open(trusting)) {
             var node = new Node("users-1", "http://127.0.0.1:1", Map.of());
             registry.register(Service.of("users", List.of(node)));
             assertThat(registry.list()).containsExactly("users");
@@ -58,21 +58,17 @@ class TrustTest {
                         "CONSUL_HTTP_SSL", "true",
                         "CONSUL_CACERT", certificate.certificate().toString());
         var settings = Settings.load(new String[0], variables, Path.of("/nowhere"));
-        try (var registry = registry(settings)) {
+        try (var registry = open(settings)) {
             assertThat(registry.list()).isEmpty();
         }
     }
 
     @Test
     void anAgentWithAnUntrustedCertificateIsRefused() {
-        try (var registry = registry(secure)) {
+        try (var registry = open(secure)) {
             assertThatThrownBy(registry::list)
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_CONSUL_TRUST");
         }
-    }
-
-    private static ConsulRegistry registry(Settings settings) {
-        return new ConsulRegistry(settings, Ticker.system(), new Random(1));
     }
 }

@@ -1,10 +1,11 @@
 package io.doudou.dns;
 
+import static io.doudou.testkit.Eventually.seen;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
-import io.doudou.registry.Watch;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -74,23 +75,19 @@ class ConsulByDnsTest {
     void changesAreSeen() throws Exception {
         agent.register("moving", "127.0.0.2", 7001, "passing");
         try (var watch = registry.watch("moving")) {
-            awaitPorts(watch, List.of(7001));
+            seen(watch, found -> ports(found).equals(List.of(7001)));
             agent.register("moving", "127.0.0.2", 7002, "passing");
-            awaitPorts(watch, List.of(7001, 7002));
+            seen(watch, found -> ports(found).equals(List.of(7001, 7002)));
             agent.deregister("moving", 7001);
-            awaitPorts(watch, List.of(7002));
+            seen(watch, found -> ports(found).equals(List.of(7002)));
         }
     }
 
-    private static void awaitPorts(Watch watch, List<Integer> ports) throws InterruptedException {
-        List<Integer> seen;
-        do {
-            seen =
-                    watch.next().orElseThrow().stream()
-                            .flatMap(service -> service.nodes().stream())
-                            .map(node -> URI.create(node.address()).getPort())
-                            .sorted()
-                            .toList();
-        } while (!seen.equals(ports));
+    private static List<Integer> ports(List<Service> services) {
+        return services.stream()
+                .flatMap(service -> service.nodes().stream())
+                .map(node -> URI.create(node.address()).getPort())
+                .sorted()
+                .toList();
     }
 }

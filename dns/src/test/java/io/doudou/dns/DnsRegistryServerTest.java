@@ -147,8 +147,7 @@ class DnsRegistryServerTest {
 
             assertThatThrownBy(() -> registry.lookup("other"))
                     .isInstanceOf(Unreachable.class)
-                    .hasMessageContaining("other.svc.test.")
-                    .hasMessageContaining("does not respond");
+                    .hasMessageContainingAll("other.svc.test.", "does not respond");
             eventually(() -> isFailing(registry.workers(), "dns-known"));
             assertThat(ids(registry.lookup("known"))).containsExactly("10.0.0.5:6060");
 

@@ -19,11 +19,9 @@ import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +41,7 @@ class EtcdFaultsTest {
     /** Enough for etcd's two initial log files of 64 MB, and little more. */
     private static final int DISK_MEGABYTES = 140;
 
-    @AutoClose private EtcdServer server;
-
-    @BeforeEach
-    void startServer() throws IOException {
-        server = EtcdServer.start("--quota-backend-bytes=200000");
-    }
+    @AutoClose private final EtcdServer server = EtcdServer.start("--quota-backend-bytes=200000");
 
     @Test
     void aNodeThatIsNoLongerRenewedIsGone() throws Exception {
@@ -157,7 +150,7 @@ class EtcdFaultsTest {
 
     @Test
     void aServerWhoseDiskWasFullKnowsTheNodesAgainWhenItHasSpace() throws Exception {
-        try (var small = EtcdServer.prepare("http")) {
+        try (var small = new EtcdServer("http")) {
             var disk = small.onSmallDisk(DISK_MEGABYTES);
             small.begin();
             small.await();
@@ -194,7 +187,7 @@ class EtcdFaultsTest {
 
     @Test
     void anotherMemberIsAskedWhenOneDoesNotRespond() throws Exception {
-        var unreachable = EtcdServer.prepare("http");
+        var unreachable = new EtcdServer("http");
         var both = unreachable.url() + "," + server.url();
         try (unreachable;
                 var registry = open(server.settings().with(EtcdOptions.ADDRESS, both));

@@ -35,7 +35,7 @@ class EtcdLoginTest {
     static void startServer() throws Exception {
         var certificate = Certificate.make(folder, "ip:127.0.0.1");
         server =
-                EtcdServer.prepare(
+                new EtcdServer(
                         "https",
                         "--cert-file=" + certificate.certificate(),
                         "--key-file=" + certificate.key());

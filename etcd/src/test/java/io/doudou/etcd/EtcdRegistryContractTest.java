@@ -12,7 +12,6 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.testkit.RegistryContract;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +24,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** A registry in a real server. */
 class EtcdRegistryContractTest extends RegistryContract {
@@ -33,14 +31,14 @@ class EtcdRegistryContractTest extends RegistryContract {
     @AutoClose private static EtcdServer server;
 
     @BeforeAll
-    static void startServer() throws IOException {
+    static void startServer() {
         server = EtcdServer.start();
     }
 
     @Override
     protected Registry open() {
         server.deleteAll();
-        return new EtcdRegistry(server.settings(), Ticker.system(), new Random(1));
+        return EtcdFaultsTest.open(server.settings());
     }
 
     /**

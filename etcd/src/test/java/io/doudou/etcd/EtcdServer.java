@@ -3,6 +3,7 @@ package io.doudou.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.testkit.SmallDisk;
@@ -24,36 +25,17 @@ final class EtcdServer implements AutoCloseable {
     private static final RequiredTool PROGRAM =
             new RequiredTool("etcd", "apt-get install etcd-server");
 
-    private final ServerProcess process;
+    private final String program = PROGRAM.require().toString();
+    private final ServerProcess process = new ServerProcess("etcd");
     private final String url;
     private final List<String> command;
     private final HttpClient http = HttpClient.newHttpClient();
 
-    private EtcdServer(ServerProcess process, String url, List<String> command) {
-        this.process = process;
-        this.url = url;
-        this.command = command;
-    }
-
-    /**
-     * Starts a server, and waits until it serves.
-     *
-     * @throws org.opentest4j.TestAbortedException when the program is missing
-     */
-    static EtcdServer start(String... more) throws IOException {
-        var server = prepare("http", more);
-        server.begin();
-        server.await();
-        return server;
-    }
-
     /** A server that has its ports and is not started yet. */
-    static EtcdServer prepare(String scheme, String... more) throws IOException {
-        var program = PROGRAM.require().toString();
-        var process = new ServerProcess("etcd");
-        var url = scheme + "://127.0.0.1:" + ServerProcess.freePort();
-        var peers = "http://127.0.0.1:" + ServerProcess.freePort();
-        var command =
+    EtcdServer(String scheme, String... more) {
+        url = scheme + "://127.0.0.1:" + FreePort.find();
+        var peers = "http://127.0.0.1:" + FreePort.find();
+        command =
                 new ArrayList<>(
                         List.of(
                                 program,
@@ -68,7 +50,18 @@ final class EtcdServer implements AutoCloseable {
                                 "--heartbeat-interval=20",
                                 "--election-timeout=200"));
         command.addAll(List.of(more));
-        return new EtcdServer(process, url, command);
+    }
+
+    /**
+     * Starts a server, and waits until it serves.
+     *
+     * @throws org.opentest4j.TestAbortedException when the program is missing
+     */
+    static EtcdServer start(String... more) {
+        var server = new EtcdServer("http", more);
+        server.begin();
+        server.await();
+        return server;
     }
 
     /** Puts its data on a disk of a few megabytes, before it is started. */
@@ -96,13 +89,12 @@ final class EtcdServer implements AutoCloseable {
     }
 
     /** The response body; empty when the server cannot be reached. */
-    String post(String path, String json, String... headers) {
+    String post(String path, String json) {
         var request =
                 HttpRequest.newBuilder(URI.create(url + "/v3/" + path))
                         .POST(BodyPublishers.ofString(json));
         try {
-            var sent = headers.length == 0 ? request : request.headers(headers);
-            return http.send(sent.build(), BodyHandlers.ofString(UTF_8)).body();
+            return http.send(request.build(), BodyHandlers.ofString(UTF_8)).body();
         } catch (IOException unreachable) {
             return "";
         } catch (InterruptedException e) {

@@ -2,7 +2,7 @@ package io.doudou.eureka;
 
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
-import io.doudou.testkit.ServerProcess;
+import io.doudou.testkit.FreePort;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,7 +23,6 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.provisioning.UserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +36,7 @@ final class EurekaHost implements AutoCloseable {
     private static final String SECRET = PASSWORDS.encode("secret");
 
     private final String scheme;
-    private final int port;
+    private final int port = FreePort.find();
     private final Class<?> program;
     private final String[] more;
     private ConfigurableApplicationContext running;
@@ -90,12 +89,12 @@ final class EurekaHost implements AutoCloseable {
     }
 
     /** Starts a server, and waits until it serves. */
-    EurekaHost() throws IOException {
+    EurekaHost() {
         this("http", Server.class);
     }
 
     /** Starts one that demands a login, and speaks TLS. */
-    static EurekaHost locked(Certificate certificate) throws IOException {
+    static EurekaHost locked(Certificate certificate) {
         return new EurekaHost(
                 "https",
                 LockedServer.class,
@@ -103,11 +102,10 @@ final class EurekaHost implements AutoCloseable {
                 "--server.ssl.certificate-private-key=" + certificate.key().toUri());
     }
 
-    private EurekaHost(String scheme, Class<?> program, String... more) throws IOException {
+    private EurekaHost(String scheme, Class<?> program, String... more) {
         this.scheme = scheme;
         this.program = program;
         this.more = more;
-        this.port = ServerProcess.freePort();
         begin();
     }
 

@@ -106,8 +106,7 @@ class EurekaLoginTest {
         try (var registry = open(trusting.with(EurekaOptions.USER, "guest"))) {
             assertThatThrownBy(() -> registry.register(USERS))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("GDD_EUREKA_USER")
-                    .hasMessageContaining("may not");
+                    .hasMessageContainingAll("GDD_EUREKA_USER", "may not");
         }
     }
 

@@ -58,7 +58,7 @@ class EurekaRegistryContractTest extends RegistryContract {
     @AutoClose private static EurekaHost server;
 
     @BeforeAll
-    static void startServer() throws IOException {
+    static void startServer() {
         server = new EurekaHost();
     }
 

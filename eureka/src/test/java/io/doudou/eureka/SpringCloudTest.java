@@ -46,19 +46,9 @@ class SpringCloudTest {
     }
 
     private static Application users(EurekaHost server) {
-        var environment =
-                Map.of(
-                        "GDD_REGISTRY",
-                        "eureka",
-                        "GDD_EUREKA_ADDRESS",
-                        server.url(),
-                        "GDD_EUREKA_TIMEOUT",
-                        "30s",
-                        "GDD_HOST",
-                        "127.0.0.1",
-                        "GDD_PORT",
-                        "0");
-        var settings = Settings.load(new String[0], environment, Path.of("target"));
+        var environment = Map.of("GDD_REGISTRY", "eureka", "GDD_EUREKA_ADDRESS", server.url());
+        var flags = new String[] {"--eureka-timeout=30s", "--host=127.0.0.1", "--port=0"};
+        var settings = Settings.load(flags, environment, Path.of("target"));
         var hello =
                 Route.of(
                         "GetHello",

@@ -1,6 +1,7 @@
 package io.doudou.gossip;
 
 import static io.doudou.gossip.GossipOptions.DialectChoice.GO_DOUDOU;
+import static io.doudou.gossip.HostileClusterTest.text;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -213,9 +214,7 @@ class ClusterTest {
 
         assertThatThrownBy(() -> start(open))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no key")
-                .hasMessageContaining("GDD_MEM_KEY")
-                .hasMessageContaining("GDD_MEM_PUBLIC=true");
+                .hasMessageContainingAll("no key", "GDD_MEM_KEY", "GDD_MEM_PUBLIC=true");
         start(open.with(GossipOptions.PUBLIC, true));
         start(open.with(GossipOptions.KEY, "000102030405060708090a0b0c0d0e0f"));
     }
@@ -445,11 +444,6 @@ class ClusterTest {
 
     private static Settings seeded(String name, Cluster seed) {
         return named(name).with(GossipOptions.SEED, text(seed));
-    }
-
-    private static String text(Cluster seed) {
-        var address = seed.self().address();
-        return address.host() + ":" + address.port();
     }
 
     private static BlockingQueue<MemberEvent> listen(Cluster cluster) {

@@ -3,38 +3,28 @@ package io.doudou.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import java.util.List;
 
 /** Times and counts scale with the cluster size as they do in memberlist. */
 class FormulasTest {
 
-    static List<Vectors> retransmitLimits() {
-        return Vectors.part("formulas").get("retransmitLimit").list();
-    }
-
-    static List<Vectors> suspicionTimeouts() {
-        return Vectors.part("formulas").get("suspicionTimeout").list();
-    }
-
-    static List<Vectors> pushPullScales() {
-        return Vectors.part("formulas").get("pushPullScale").list();
-    }
-
-    static List<Vectors> remainingTimes() {
-        return Vectors.part("formulas").get("remainingSuspicionTime").list();
-    }
+    private static final Vectors FORMULAS = Vectors.part("formulas");
+    static final List<Vectors> RETRANSMIT_LIMITS = FORMULAS.get("retransmitLimit").list();
+    static final List<Vectors> SUSPICION_TIMEOUTS = FORMULAS.get("suspicionTimeout").list();
+    static final List<Vectors> PUSH_PULL_SCALES = FORMULAS.get("pushPullScale").list();
+    static final List<Vectors> REMAINING_TIMES = FORMULAS.get("remainingSuspicionTime").list();
 
     @ParameterizedTest
-    @MethodSource("retransmitLimits")
+    @FieldSource("RETRANSMIT_LIMITS")
     void changesAreSentAsOftenAsByMemberlist(Vectors row) {
         assertThat(Formulas.retransmitLimit(integer(row, "mult"), integer(row, "n")))
                 .isEqualTo(integer(row, "limit"));
     }
 
     @ParameterizedTest
-    @MethodSource("suspicionTimeouts")
+    @FieldSource("SUSPICION_TIMEOUTS")
     void aSuspicionLastsAsLongAsInMemberlist(Vectors row) {
         long interval = row.get("interval_ns").number();
         assertThat(Formulas.suspicionMinNanos(integer(row, "mult"), integer(row, "n"), interval))
@@ -42,7 +32,7 @@ class FormulasTest {
     }
 
     @ParameterizedTest
-    @MethodSource("pushPullScales")
+    @FieldSource("PUSH_PULL_SCALES")
     void exchangesAreAsRareAsInMemberlist(Vectors row) {
         long interval = row.get("interval_ns").number();
         assertThat(Formulas.pushPullNanos(interval, integer(row, "n")))
@@ -50,7 +40,7 @@ class FormulasTest {
     }
 
     @ParameterizedTest
-    @MethodSource("remainingTimes")
+    @FieldSource("REMAINING_TIMES")
     void confirmationsShortenASuspicionAsInMemberlist(Vectors row) {
         long min = row.get("min_ns").number();
         long max = row.get("max_ns").number();

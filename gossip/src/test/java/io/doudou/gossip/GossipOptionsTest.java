@@ -131,8 +131,7 @@ class GossipOptionsTest {
         assertThat(config("GDD_MEM_HOST", name).dialect()).isEqualTo(Dialect.GO_DOUDOU);
         assertThatThrownBy(() -> config("GDD_MEM_HOST", name, "GDD_MEM_DIALECT", "memberlist"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("does not resolve")
-                .hasMessageContaining("GDD_MEM_DIALECT=go-doudou");
+                .hasMessageContainingAll("does not resolve", "GDD_MEM_DIALECT=go-doudou");
     }
 
     @Test

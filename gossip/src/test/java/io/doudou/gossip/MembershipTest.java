@@ -443,7 +443,9 @@ class MembershipTest {
 
         rig.run(Duration.ofSeconds(1), false);
 
-        assertThat(rig.sent(Alive.class)).isNotEmpty().allMatch(alive -> isAbout(alive, "alpha"));
+        assertThat(rig.sent(Alive.class))
+                .isNotEmpty()
+                .allMatch(alive -> alive.node().equals("alpha"));
     }
 
     @Test
@@ -454,7 +456,7 @@ class MembershipTest {
 
         rig.run(Duration.ofSeconds(1), false);
 
-        assertThat(rig.sent(Alive.class)).anyMatch(alive -> isAbout(alive, "gamma"));
+        assertThat(rig.sent(Alive.class)).anyMatch(alive -> alive.node().equals("gamma"));
     }
 
     private void respondWith(String... names) {
@@ -464,10 +466,6 @@ class MembershipTest {
                         .toList();
         var response = new PushPull(true, nodeStates, Bytes.NIL);
         rig.alpha.streamAnswered(rig.now, rig.opened.getLast().stream(), response);
-    }
-
-    private static boolean isAbout(Alive alive, String name) {
-        return alive.node().equals(name);
     }
 
     @Test

@@ -10,14 +10,12 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** A real server on a disk of a few megabytes. */
@@ -30,7 +28,7 @@ class KafkaFullDiskTest {
     @Test
     void aFullDiskFailsPublishersAndLosesNothingThatWasAccepted() throws Exception {
         try (var server = KafkaServer.onSmallDisk(MEGABYTES);
-                var broker = new KafkaBroker(server.settings(), Ticker.system(), new Random())) {
+                var broker = KafkaServer.broker(server.settings())) {
             var got = new LinkedBlockingQueue<String>();
             broker.subscribe(
                     "orders",

@@ -1,18 +1,17 @@
 package io.doudou.kafka;
 
+import static io.doudou.kafka.KafkaServer.broker;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.fault.Unreachable;
 import io.doudou.kafka.KafkaOptions.Login;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
-import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -24,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 
 /**
  * Tests <a href="https://kafka.apache.org/documentation/#security_sasl_scram">SCRAM</a> logins and
@@ -58,11 +55,9 @@ class KafkaLoginsTest {
     void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
         setPassword(ScramMechanism.SCRAM_SHA_256, "right");
         var login = login(Login.SCRAM_SHA_256, "right");
+        var samePrefix = settings.with(KafkaOptions.PREFIX, login.get(KafkaOptions.PREFIX));
         try (var broker = broker(login);
-                var publisher =
-                        broker(
-                                settings.with(
-                                        KafkaOptions.PREFIX, login.get(KafkaOptions.PREFIX)))) {
+                var publisher = broker(samePrefix)) {
             var got = receivedSet(broker, "orders", Terms.alone());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> got.contains("before"));
@@ -101,20 +96,14 @@ class KafkaLoginsTest {
         var change =
                 new UserScramCredentialUpsertion(
                         "shop", new ScramCredentialInfo(mechanism, 4096), password);
-        try (var admin = Admin.create(new ClientSettings(settings).with(Map.of()))) {
+        try (var admin = KafkaServer.admin(settings)) {
             admin.alterUserScramCredentials(List.of(change)).all().get();
             // The controller has confirmed it; the server that checks logins learns of it later.
-            eventually(
-                    () ->
-                            admin.describeUserScramCredentials()
-                                    .all()
-                                    .get()
-                                    .toString()
-                                    .contains(mechanism.name()));
+            eventually(() -> credentials(admin).contains(mechanism.name()));
         }
     }
 
-    private static Broker broker(Settings with) {
-        return new KafkaBroker(with, Ticker.system(), new Random());
+    private static String credentials(Admin admin) throws Exception {
+        return admin.describeUserScramCredentials().all().get().toString();
     }
 }

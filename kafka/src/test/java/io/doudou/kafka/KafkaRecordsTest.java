@@ -1,16 +1,15 @@
 package io.doudou.kafka;
 
+import static io.doudou.kafka.KafkaServer.broker;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Terms;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
-import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +43,7 @@ class KafkaRecordsTest {
 
     @Test
     void keyHeadersAndBodyOfAMessageAreThoseOfItsRecord() {
-        try (var broker = broker()) {
+        try (var broker = broker(settings)) {
             broker.publish("orders", Message.of("body").with(Message.KEY, "7").with("City", CITY));
         }
         var record = firstRecord();
@@ -58,7 +56,7 @@ class KafkaRecordsTest {
 
     @Test
     void aForeignRecordIsAMessageWithItsKeyAndHeaders() throws Exception {
-        try (var broker = broker()) {
+        try (var broker = broker(settings)) {
             broker.subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
             var record = new ProducerRecord<>(topic, "7", "body");
             record.headers().add("City", CITY.getBytes(StandardCharsets.UTF_8));
@@ -71,7 +69,7 @@ class KafkaRecordsTest {
 
     @Test
     void aForeignRecordThatIsTooLargeIsSkippedWithAWarningThatSaysWhereItIs() throws Exception {
-        try (var broker = broker();
+        try (var broker = broker(settings);
                 var log = new LogLines(LogSubscription.class)) {
             broker.subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
             send(new ProducerRecord<>(topic, "x".repeat(Message.BODY_BYTES_MAX + 1)));
@@ -96,7 +94,7 @@ class KafkaRecordsTest {
                     }
                     got.add(each.message());
                 };
-        try (var broker = broker();
+        try (var broker = broker(settings);
                 var log = new LogLines(LogSubscription.class)) {
             broker.subscribe("orders", failsOnLarge, Terms.queue("billing").attempts(1));
             broker.publish("orders", Message.of(new byte[20_000]));
@@ -132,9 +130,5 @@ class KafkaRecordsTest {
         try (var producer = new KafkaProducer<>(own, text, text)) {
             producer.send(record).get();
         }
-    }
-
-    private Broker broker() {
-        return new KafkaBroker(settings, Ticker.system(), new Random());
     }
 }

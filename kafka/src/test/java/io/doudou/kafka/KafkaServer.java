@@ -3,6 +3,7 @@ package io.doudou.kafka;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
 
+import io.doudou.broker.Broker;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
@@ -109,7 +110,7 @@ final class KafkaServer implements AutoCloseable {
     /** On a busy machine, the first message and the first group take longer than a broker waits. */
     private void warmUp() throws InterruptedException {
         var own = settings();
-        try (var broker = new KafkaBroker(own, Ticker.system(), new Random())) {
+        try (var broker = broker(own)) {
             eventually(() -> isPublished(broker, "first", ""));
             committed(own, "first");
         } catch (ExecutionException failed) {
@@ -230,7 +231,11 @@ final class KafkaServer implements AutoCloseable {
         }
     }
 
-    private static Admin admin(Settings settings) {
+    static Broker broker(Settings settings) {
+        return new KafkaBroker(settings, Ticker.system(), new Random());
+    }
+
+    static Admin admin(Settings settings) {
         return Admin.create(new ClientSettings(settings).with(Map.of()));
     }
 

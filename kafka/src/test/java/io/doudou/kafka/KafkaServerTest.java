@@ -1,5 +1,6 @@
 package io.doudou.kafka;
 
+import static io.doudou.kafka.KafkaServer.broker;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.publishWithin;
@@ -25,10 +26,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -68,15 +67,13 @@ class KafkaServerTest {
     @Test
     void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
         var stored = ConcurrentHashMap.<String>newKeySet();
-        var some = new CountDownLatch(200);
         var shouldStop = new AtomicBoolean();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
             var shared = receivedSet(broker, "orders", Terms.queue("billing"));
             var alone = receivedSet(broker, "orders", Terms.alone());
-            var publishing =
-                    Thread.ofVirtual().start(() -> publish(publisher, stored, some, shouldStop));
-            some.await();
+            var publishing = Thread.ofVirtual().start(() -> publish(publisher, stored, shouldStop));
+            eventually(() -> stored.size() >= 200);
             server.kill();
             server.begin();
             var before = stored.size();
@@ -89,13 +86,11 @@ class KafkaServerTest {
     }
 
     /** Publishes each message until the broker has stored it. */
-    private static void publish(
-            Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean shouldStop) {
+    private static void publish(Broker broker, Set<String> stored, AtomicBoolean shouldStop) {
         for (int i = 0; !shouldStop.get(); ) {
             try {
                 broker.publish("orders", Message.of("" + i));
                 stored.add("" + i++);
-                some.countDown();
             } catch (ServiceException unreachable) {
                 assertThat(unreachable.getMessage()).contains("Kafka");
             }
@@ -238,9 +233,5 @@ class KafkaServerTest {
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("lacks rights");
         }
-    }
-
-    private static Broker broker(Settings with) {
-        return new KafkaBroker(with, Ticker.system(), new Random());
     }
 }

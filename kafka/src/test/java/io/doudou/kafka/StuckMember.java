@@ -2,11 +2,9 @@ package io.doudou.kafka;
 
 import io.doudou.broker.Terms;
 import io.doudou.option.Settings;
-import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
 /** A process with a member of the queue {@code billing}, whose receiver hangs at one message. */
@@ -33,7 +31,7 @@ final class StuckMember {
                         .with(KafkaOptions.SERVERS_ADDRESS, arguments[0])
                         .with(KafkaOptions.PREFIX, arguments[1])
                         .with(KafkaOptions.SESSION, Duration.ofSeconds(3));
-        new KafkaBroker(settings, Ticker.system(), new Random())
+        KafkaServer.broker(settings)
                 .subscribe(
                         "orders", each -> receive(each.message().text()), Terms.queue("billing"));
         System.in.readAllBytes();

@@ -49,8 +49,7 @@ class OddNetworksTest {
                     .hasRootCauseInstanceOf(java.net.BindException.class)
                     .cause()
                     .isInstanceOf(Unreachable.class)
-                    .hasMessageContaining("UDP port 5353")
-                    .hasMessageContaining("GDD_REGISTRY");
+                    .hasMessageContainingAll("UDP port 5353", "GDD_REGISTRY");
 
             var attempts = 50;
             var before = openFiles();

@@ -24,12 +24,9 @@ final class Rig {
     static final InetSocketAddress QUERIER = new InetSocketAddress("127.0.0.1", 40_000);
 
     final Registry view = Registry.inMemory();
-    final MdnsProtocol protocol;
+    final MdnsProtocol protocol =
+            new MdnsProtocol(view, Settings.none(), "vm.", new SplittableRandom(1));
     private long now;
-
-    Rig() {
-        protocol = new MdnsProtocol(view, Settings.none(), "vm.", new SplittableRandom(1));
-    }
 
     /** Announces a node here. */
     void announce(Service service) {

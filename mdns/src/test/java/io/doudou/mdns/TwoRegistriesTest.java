@@ -13,7 +13,7 @@ import io.doudou.registry.Service;
 import io.doudou.registry.Shape;
 import io.doudou.testkit.ManualTicker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,26 +33,15 @@ class TwoRegistriesTest {
     private static final Settings LONG_WAIT =
             Settings.none().with(MdnsOptions.WAIT, Duration.ofSeconds(10));
 
-    private OwnNetwork network;
-    private MdnsRegistry here;
-    private MdnsRegistry there;
+    @AutoClose private OwnNetwork network;
+    @AutoClose private MdnsRegistry here;
+    @AutoClose private MdnsRegistry there;
 
     @BeforeEach
     void open() throws Exception {
         network = OwnNetwork.open();
         here = network.registry(LONG_WAIT);
         there = network.registry(Settings.none());
-    }
-
-    @AfterEach
-    void close() {
-        if (there != null) {
-            here.close();
-            there.close();
-        }
-        if (network != null) {
-            network.close();
-        }
     }
 
     @Test
@@ -171,8 +160,7 @@ class TwoRegistriesTest {
         for (var address : List.of("http://no-such-host.invalid:1", "http://0.0.0.0:1", "a b")) {
             assertThatThrownBy(() -> here.register(greeter(node("a", address))))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(address)
-                    .hasMessageContaining("GDD_HTTP_ADVERTISE");
+                    .hasMessageContainingAll(address, "GDD_HTTP_ADVERTISE");
         }
     }
 

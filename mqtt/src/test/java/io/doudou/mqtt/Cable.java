@@ -1,5 +1,7 @@
 package io.doudou.mqtt;
 
+import io.doudou.option.Settings;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,8 +23,8 @@ final class Cable implements AutoCloseable {
         Thread.ofVirtual().start(this::accept);
     }
 
-    String address() {
-        return "127.0.0.1:" + clients.getLocalPort();
+    Settings settings() {
+        return Settings.none().with(MqttOptions.ADDRESS, "127.0.0.1:" + clients.getLocalPort());
     }
 
     private void accept() {

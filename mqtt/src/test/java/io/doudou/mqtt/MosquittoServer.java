@@ -2,15 +2,18 @@ package io.doudou.mqtt;
 
 import static io.doudou.testkit.Eventually.eventually;
 
+import io.doudou.broker.Broker;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
+import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 
 /** A real server of MQTT, Mosquitto, on a free port. */
 final class MosquittoServer implements AutoCloseable {
@@ -59,6 +62,10 @@ final class MosquittoServer implements AutoCloseable {
     void begin() {
         process.begin(List.of(program.toString(), "-c", configuration.toString()));
         process.awaitPort(port);
+    }
+
+    static Broker open(Settings settings) {
+        return new MqttBroker(settings, Ticker.system(), new Random());
     }
 
     Settings settings() {

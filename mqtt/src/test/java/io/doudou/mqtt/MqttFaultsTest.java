@@ -1,5 +1,6 @@
 package io.doudou.mqtt;
 
+import static io.doudou.mqtt.MosquittoServer.open;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.received;
@@ -31,7 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
 /** A real server that is down, refuses logins and permissions, or uses TLS. */
@@ -97,10 +97,7 @@ class MqttFaultsTest {
         try (var server =
                 MosquittoServer.start(
                         "allow_anonymous false", "password_file " + logins, "acl_file " + rights)) {
-            var login =
-                    server.settings()
-                            .with(MqttOptions.USER, "shop")
-                            .with(MqttOptions.PASSWORD, "secret");
+            var login = login(server);
             try (var broker = open(login)) {
                 broker.publish("orders", Message.of("1"));
                 assertThatThrownBy(() -> broker.publish("returns", Message.of("1")))
@@ -134,11 +131,7 @@ class MqttFaultsTest {
         var logins = logins("secret");
         try (var server =
                         MosquittoServer.start("allow_anonymous false", "password_file " + logins);
-                var broker =
-                        open(
-                                server.settings()
-                                        .with(MqttOptions.USER, "shop")
-                                        .with(MqttOptions.PASSWORD, "secret"))) {
+                var broker = open(login(server))) {
             var got = new CountDownLatch(1);
             broker.subscribe("orders", _ -> got.countDown(), Terms.alone());
             server.kill();
@@ -155,17 +148,16 @@ class MqttFaultsTest {
     @Test
     void aServerWhoseQuotaIsExceededMayTakeTheMessageLater() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var broker =
-                        open(
-                                Settings.none()
-                                        .with(
-                                                MqttOptions.ADDRESS,
-                                                "127.0.0.1:" + server.getLocalPort()))) {
+                var broker = open(at(server))) {
             Thread.ofVirtual().start(() -> refuse(server, (byte) 0x97));
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("quota");
         }
+    }
+
+    private static Settings at(ServerSocket server) {
+        return Settings.none().with(MqttOptions.ADDRESS, "127.0.0.1:" + server.getLocalPort());
     }
 
     /** Accepts a connection, and acknowledges its first message with this reason code. */
@@ -212,7 +204,9 @@ class MqttFaultsTest {
         }
     }
 
-    private static Broker open(Settings settings) {
-        return new MqttBroker(settings, Ticker.system(), new Random());
+    private static Settings login(MosquittoServer server) {
+        return server.settings()
+                .with(MqttOptions.USER, "shop")
+                .with(MqttOptions.PASSWORD, "secret");
     }
 }

@@ -1,5 +1,6 @@
 package io.doudou.mqtt;
 
+import static io.doudou.mqtt.MosquittoServer.open;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.publishWithin;
@@ -13,8 +14,6 @@ import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
-import io.doudou.option.Settings;
-import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -45,14 +43,14 @@ class MqttLossTest {
         var never = new CountDownLatch(1);
         try (var server = MosquittoServer.start("allow_anonymous true");
                 var cable = new Cable(server.port());
-                var killed = open(cable.address());
-                var publisher = open("127.0.0.1:" + server.port())) {
+                var killed = open(cable.settings());
+                var publisher = open(server.settings())) {
             killed.subscribe(
                     "orders", _ -> never.await(), Terms.queue("a").drain(Duration.ofMillis(1)));
             publish(publisher, 20);
             cable.unplug();
             publish(publisher, 40);
-            try (var restarted = open("127.0.0.1:" + server.port())) {
+            try (var restarted = open(server.settings())) {
                 restarted.subscribe(
                         "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
                 eventually(TIMEOUT, () -> shared.containsAll(accepted));
@@ -64,8 +62,8 @@ class MqttLossTest {
     void nothingIsLostWhenConnectionsAreCutAndTheServerIsRestarted() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "persistence true");
                 var cable = new Cable(server.port());
-                var broker = open(cable.address());
-                var publisher = open("127.0.0.1:" + server.port())) {
+                var broker = open(cable.settings());
+                var publisher = open(server.settings())) {
             for (int member = 0; member < 2; member++) {
                 broker.subscribe(
                         "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
@@ -89,8 +87,8 @@ class MqttLossTest {
     void savedMessagesArriveAfterTheServerWasKilledUnderLoad() throws Exception {
         var isBack = new CountDownLatch(1);
         try (var server = MosquittoServer.start("allow_anonymous true", "persistence true");
-                var broker = open("127.0.0.1:" + server.port());
-                var publisher = open("127.0.0.1:" + server.port())) {
+                var broker = open(server.settings());
+                var publisher = open(server.settings())) {
             broker.subscribe(
                     "orders",
                     each -> {
@@ -128,7 +126,7 @@ class MqttLossTest {
     void aServerWhoseDiskIsFullSaysSoInItsLogAndDeliversFromMemory() throws Exception {
         var isFull = new CountDownLatch(1);
         try (var server = MosquittoServer.onSmallDisk("allow_anonymous true", "persistence true");
-                var broker = open("127.0.0.1:" + server.port())) {
+                var broker = open(server.settings())) {
             broker.subscribe(
                     "orders",
                     each -> {
@@ -168,8 +166,7 @@ class MqttLossTest {
     }
 
     private static Broker openWithLongTimeout(MosquittoServer server) {
-        var settings = server.settings().with(MqttOptions.TIMEOUT, Duration.ofMinutes(1));
-        return new MqttBroker(settings, Ticker.system(), new Random());
+        return open(server.settings().with(MqttOptions.TIMEOUT, Duration.ofMinutes(1)));
     }
 
     private static List<Class<?>> failuresWithinDeadline(Broker broker, int publishers)
@@ -197,8 +194,8 @@ class MqttLossTest {
     void aPublisherDoesNotWaitPastItsDeadlineForMembersThatStayAway() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "persistence true");
                 var cable = new Cable(server.port());
-                var killed = open(cable.address());
-                var publisher = open("127.0.0.1:" + server.port())) {
+                var killed = open(cable.settings());
+                var publisher = open(server.settings())) {
             killed.subscribe("orders", _ -> {}, Terms.queue("a"));
             publish(publisher, 1);
             cable.unplug();
@@ -224,10 +221,5 @@ class MqttLossTest {
                 assertThat(unreachable).hasMessageContaining("MQTT");
             }
         }
-    }
-
-    private static Broker open(String address) {
-        var settings = Settings.none().with(MqttOptions.ADDRESS, address);
-        return new MqttBroker(settings, Ticker.system(), new Random());
     }
 }

@@ -9,7 +9,6 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.testkit.LogLines;
-import io.doudou.time.Ticker;
 
 import org.eclipse.paho.mqttv5.client.MqttAsyncClient;
 import org.eclipse.paho.mqttv5.client.persist.MemoryPersistence;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Programs that use the bare client library read our messages, and we read theirs. */
@@ -42,7 +40,7 @@ class MqttPacketsTest {
     @BeforeEach
     void connect() throws Exception {
         server = MosquittoServer.start("allow_anonymous true");
-        broker = new MqttBroker(server.settings(), Ticker.system(), new Random());
+        broker = MosquittoServer.open(server.settings());
         broker.subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
         other =
                 new MqttAsyncClient(

@@ -1,5 +1,7 @@
 package io.doudou.nats;
 
+import static io.doudou.nats.NatsServer.transport;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
 /** Bidirectional streams when a server or the other side fails, or sends invalid frames. */
@@ -60,8 +61,8 @@ class BidiStreamsTest {
     @Test
     void streamsEndWithTheConnectionAndNewOnesCanBeOpenedAfterwards() throws Exception {
         var echo = new Echo();
-        try (var transport = transport();
-                var other = transport();
+        try (var transport = transport(server.settings());
+                var other = transport(server.settings());
                 var arrivals = transport.listen("", echo);
                 var stream = other.open(arrivals.address(), OPENING, LONG)) {
             stream.send(Message.of("1"));
@@ -103,7 +104,7 @@ class BidiStreamsTest {
     @Test
     void aCallerThatVanishesIsNoticed() throws Exception {
         var echo = new Echo();
-        try (var transport = transport();
+        try (var transport = transport(server.settings());
                 var arrivals = transport.listen("", echo)) {
             var caller = server.connect();
             var inbox = caller.createInbox();
@@ -117,7 +118,7 @@ class BidiStreamsTest {
 
     @Test
     void aCalledNodeThatVanishesIsNoticed() throws Exception {
-        try (var transport = transport()) {
+        try (var transport = transport(server.settings())) {
             var answerer = server.connect();
             var inbox = answerer.createInbox();
             answerer.subscribe(inbox);
@@ -140,7 +141,7 @@ class BidiStreamsTest {
     void anInvalidFrameEndsItsStreamAndNoOther() throws Exception {
         var echo = new Echo();
         var rawClient = server.connect();
-        try (var transport = transport();
+        try (var transport = transport(server.settings());
                 var arrivals = transport.listen("", echo);
                 var stream = transport.open(arrivals.address(), OPENING, LONG)) {
             var inbox = rawClient.createInbox();
@@ -163,7 +164,7 @@ class BidiStreamsTest {
     void aMessageThatIsTooLargeForTheServerIsRefused() {
         server.close();
         server = NatsServer.start("max_payload: 10KB");
-        try (var transport = transport();
+        try (var transport = transport(server.settings());
                 var arrivals = transport.listen("", new Echo());
                 var stream = transport.open(arrivals.address(), OPENING, LONG)) {
             assertThatThrownBy(() -> stream.send(Message.of(new byte[20_000])))
@@ -175,9 +176,5 @@ class BidiStreamsTest {
     /** An empty message with one control header. */
     private static NatsMessage raw(String subject, String header, String value) {
         return MessageEncoding.write(subject, OPENING, Map.of(header, value)).build();
-    }
-
-    private Transport transport() {
-        return new NatsTransport(server.settings(), Ticker.system(), new Random());
     }
 }

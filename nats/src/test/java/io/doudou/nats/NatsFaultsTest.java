@@ -1,5 +1,7 @@
 package io.doudou.nats;
 
+import static io.doudou.nats.NatsServer.broker;
+import static io.doudou.nats.NatsServer.transport;
 import static io.doudou.testkit.Eventually.despiteOutages;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Messaging.isPublished;
@@ -59,27 +61,20 @@ class NatsFaultsTest {
     @Test
     void noAcceptedMessageIsLostWhenTheServerIsKilledAndRestarted() throws Exception {
         server = NatsServer.start();
-        Set<String> received = ConcurrentHashMap.newKeySet();
         var taken = ConcurrentHashMap.<String>newKeySet();
         var half = new CountDownLatch(1);
         try (var broker = broker(server.settings());
                 var other = broker(server.settings())) {
-            broker.subscribe(
-                    "orders",
-                    delivery -> received.add(delivery.message().text()),
-                    Terms.queue("billing"));
-            broker.subscribe(
-                    "orders",
-                    delivery -> received.add("alone " + delivery.message().text()),
-                    Terms.alone());
+            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", Terms.alone());
             var publishing = Thread.ofVirtual().start(() -> publish(other, 2000, taken, half));
             half.await();
             server.kill();
             server.begin();
             publishing.join();
             assertThat(taken).hasSize(2000);
-            eventually(() -> received.containsAll(taken));
-            eventually(() -> taken.stream().allMatch(text -> received.contains("alone " + text)));
+            eventually(() -> shared.containsAll(taken));
+            eventually(() -> alone.containsAll(taken));
         }
     }
 
@@ -495,13 +490,5 @@ class NatsFaultsTest {
 
     private static void publishSoon(Broker broker) {
         publishWithin(SHORT, broker, "orders", Message.of("x"));
-    }
-
-    private static Broker broker(Settings settings) {
-        return NatsBroker.open(settings, Ticker.system(), new Random());
-    }
-
-    private static Transport transport(Settings settings) {
-        return new NatsTransport(settings, Ticker.system(), new Random());
     }
 }

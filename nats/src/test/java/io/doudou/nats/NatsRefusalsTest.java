@@ -1,12 +1,13 @@
 package io.doudou.nats;
 
+import static io.doudou.nats.NatsServer.broker;
+import static io.doudou.nats.NatsServer.transport;
 import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
 import io.doudou.fault.Unreachable;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Random;
 
 /** Tests rejected messages, logins and certificates, and their error messages. */
 @Timeout(60)
@@ -44,7 +44,7 @@ class NatsRefusalsTest {
         server = NatsServer.start(STREAMS + "max_payload: 64KB");
         var settings = server.settings().with(NatsOptions.DELIVERY, delivering);
         try (var broker = broker(settings);
-                var transport = new NatsTransport(settings, Ticker.system(), new Random());
+                var transport = transport(settings);
                 var echo = transport.listen("", request -> request)) {
             var got = received(broker, "orders", Terms.alone());
             var large = Message.of(new byte[100_000]);
@@ -163,9 +163,5 @@ class NatsRefusalsTest {
             assertThat(failure).hasMessageContaining(reason);
             return failure;
         }
-    }
-
-    private static Broker broker(Settings settings) {
-        return NatsBroker.open(settings, Ticker.system(), new Random());
     }
 }

@@ -1,9 +1,12 @@
 package io.doudou.nats;
 
+import io.doudou.broker.Broker;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
+import io.doudou.time.Ticker;
+import io.doudou.transport.Transport;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
@@ -17,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 
 /** A real server with JetStream on free ports, in a folder that begins empty. */
 final class NatsServer implements AutoCloseable {
@@ -115,6 +119,14 @@ final class NatsServer implements AutoCloseable {
     /** The default timeout, for tests that wait for it to end: a refused login takes so long. */
     Settings withDefaultTimeout() {
         return Settings.none().with(NatsOptions.SERVERS, url());
+    }
+
+    static Broker broker(Settings settings) {
+        return NatsBroker.open(settings, Ticker.system(), new Random());
+    }
+
+    static Transport transport(Settings settings) {
+        return new NatsTransport(settings, Ticker.system(), new Random());
     }
 
     /** A connection of another program. */

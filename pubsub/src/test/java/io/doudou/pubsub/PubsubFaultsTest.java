@@ -309,8 +309,7 @@ class PubsubFaultsTest {
                 var broker = open(server.settings())) {
             assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.alone()))
                     .isInstanceOf(Unreachable.class)
-                    .hasMessageContaining("projects/doudou/topics/orders")
-                    .hasMessageContaining("rights are missing");
+                    .hasMessageContainingAll("projects/doudou/topics/orders", "rights are missing");
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -36,9 +35,8 @@ class RabbitmqOutageTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final RabbitmqServer SERVER = RabbitmqServer.dedicated();
+    private static final RabbitmqServer server = RabbitmqServer.dedicated();
 
-    private final RabbitmqServer server = SERVER;
     private final Settings settings = server.settings();
 
     /**
@@ -49,7 +47,6 @@ class RabbitmqOutageTest {
     @Test
     void noStoredMessageIsLostWhenTheServerIsKilledUnderLoad() throws Exception {
         var stored = ConcurrentHashMap.<String>newKeySet();
-        var some = new CountDownLatch(200);
         var shouldStop = new AtomicBoolean();
         try (var broker = broker();
                 var publisher = broker()) {
@@ -57,9 +54,8 @@ class RabbitmqOutageTest {
             var alone = receivedSet(broker, "orders", Terms.alone());
             broker.subscribe("orders", _ -> {}, Terms.queue("archive")).close();
             server.saveQueues();
-            var publishing =
-                    Thread.ofVirtual().start(() -> publish(publisher, stored, some, shouldStop));
-            some.await();
+            var publishing = Thread.ofVirtual().start(() -> publish(publisher, stored, shouldStop));
+            eventually(() -> stored.size() >= 200);
             server.kill();
             eventually(() -> isFailing(broker.workers()));
             // A subscription made during the outage starts when the server is back.
@@ -131,13 +127,11 @@ class RabbitmqOutageTest {
     }
 
     /** Publishes each message until the broker has stored it. */
-    private static void publish(
-            Broker broker, Set<String> stored, CountDownLatch some, AtomicBoolean shouldStop) {
+    private static void publish(Broker broker, Set<String> stored, AtomicBoolean shouldStop) {
         for (int i = 0; !shouldStop.get(); ) {
             try {
                 broker.publish("orders", Message.of("" + i));
                 stored.add("" + i++);
-                some.countDown();
             } catch (ServiceException unreachable) {
                 assertThat(unreachable.getMessage()).contains("orders", "RabbitMQ");
             }
@@ -190,15 +184,8 @@ class RabbitmqOutageTest {
             publisher.publish("orders", Message.of("before"));
             eventually(() -> shared.contains("before") && alone.contains("before"));
             disaster.happen();
-            var publishing =
-                    Thread.ofVirtual()
-                            .start(
-                                    () ->
-                                            publish(
-                                                    publisher,
-                                                    stored,
-                                                    new CountDownLatch(0),
-                                                    shouldStop));
+            var publishing = Thread.ofVirtual().start(() -> publish(publisher, stored, shouldStop));
+
             eventually(() -> stored.size() > 100);
             shouldStop.set(true);
             publishing.join();

@@ -16,7 +16,6 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,14 +31,8 @@ class RabbitmqRefusalsTest {
 
     private static final Duration SHORT = Duration.ofSeconds(2);
 
-    private RabbitmqServer server;
-    private Settings settings;
-
-    @BeforeEach
-    void findServer() {
-        server = RabbitmqServer.shared();
-        settings = server.settings();
-    }
+    private final RabbitmqServer server = RabbitmqServer.shared();
+    private final Settings settings = server.settings();
 
     @ParameterizedTest
     @CsvSource({

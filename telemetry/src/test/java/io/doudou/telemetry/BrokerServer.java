@@ -1,11 +1,9 @@
 package io.doudou.telemetry;
 
-import io.doudou.plugin.Reach;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 
-import java.time.Duration;
 import java.util.List;
 
 /** A real broker server on a free port. */
@@ -43,7 +41,7 @@ final class BrokerServer implements AutoCloseable {
 
     private void begin(String... command) {
         process.begin(List.of(command));
-        process.await(() -> Reach.of(address(), Duration.ofSeconds(1)) == Reach.REACHED);
+        process.awaitPort(port);
     }
 
     String address() {

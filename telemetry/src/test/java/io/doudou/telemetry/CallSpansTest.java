@@ -1,5 +1,6 @@
 package io.doudou.telemetry;
 
+import static io.doudou.telemetry.Recorder.attribute;
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static io.opentelemetry.api.trace.SpanKind.CLIENT;
 import static io.opentelemetry.api.trace.SpanKind.INTERNAL;
@@ -79,11 +80,8 @@ class CallSpansTest {
         assertThat(spans)
                 .extracting(SpanData::getName)
                 .containsExactly("GET /hello/{name}", "GET greeter/Hello", "GET /hello/{name}");
+        assertThat(spans).extracting(attribute(AttributeKeys.STATUS)).containsOnly(200L);
         assertThat(spans)
-                .allMatch(
-                        span ->
-                                Long.valueOf(200)
-                                        .equals(span.getAttributes().get(AttributeKeys.STATUS)))
                 .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.UNSET)
                 .noneMatch(span -> span.getAttributes().toString().contains("secret"));
         var clientSpan = spans.get(1).getAttributes();
@@ -146,13 +144,13 @@ class CallSpansTest {
                     .containsEntry(stringKey("rpc.method"), "Greeter/Hello");
         }
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(stringKey("rpc.status_code")))
+                .extracting(attribute(stringKey("rpc.status_code")))
                 .isEqualTo(
                         protocol.equals("grpc")
                                 ? List.of("OK", "OK", "NOT_FOUND", "NOT_FOUND")
                                 : List.of("200", "200", "404", "404"));
         assertThat(spans.subList(2, 4))
-                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
+                .extracting(attribute(AttributeKeys.FAULT_CODE))
                 .containsOnly("greeter.unknown");
     }
 
@@ -176,19 +174,16 @@ class CallSpansTest {
         assertThatThrownBy(() -> Greeter.hello(client, "nobody")).isInstanceOf(Fault.class);
 
         var spans = recorder.spans(2);
+        assertThat(spans).extracting(attribute(AttributeKeys.STATUS)).containsOnly(404L);
         assertThat(spans)
-                .allMatch(
-                        span ->
-                                Long.valueOf(404)
-                                        .equals(span.getAttributes().get(AttributeKeys.STATUS)))
-                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
+                .extracting(attribute(AttributeKeys.FAULT_CODE))
                 .containsOnly("greeter.unknown");
         // For the server it is a response like any other.
         assertThat(spans)
                 .extracting(span -> span.getStatus().getStatusCode())
                 .containsExactly(StatusCode.ERROR, StatusCode.UNSET);
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(AttributeKeys.ERROR_TYPE))
+                .extracting(attribute(AttributeKeys.ERROR_TYPE))
                 .containsExactly("greeter.unknown", null);
     }
 

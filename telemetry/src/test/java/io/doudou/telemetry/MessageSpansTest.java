@@ -1,5 +1,6 @@
 package io.doudou.telemetry;
 
+import static io.doudou.telemetry.Recorder.attribute;
 import static io.opentelemetry.api.trace.SpanKind.CONSUMER;
 import static io.opentelemetry.api.trace.SpanKind.PRODUCER;
 
@@ -87,7 +88,7 @@ class MessageSpansTest {
         var spans = recorder.spans(2);
         assertDelivered(spans);
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(AttributeKeys.BROKER))
+                .extracting(attribute(AttributeKeys.BROKER))
                 .containsExactly(kind.broker, kind.broker);
     }
 
@@ -110,7 +111,7 @@ class MessageSpansTest {
         assertDelivered(List.of(spans.get(0), spans.get(1)));
         assertDelivered(List.of(spans.get(0), spans.get(2)));
         assertThat(spans)
-                .extracting(span -> span.getAttributes().get(AttributeKeys.DELIVERY))
+                .extracting(attribute(AttributeKeys.DELIVERY))
                 .containsExactly(null, 1L, 2L);
         assertThat(spans)
                 .extracting(span -> span.getStatus().getStatusCode())

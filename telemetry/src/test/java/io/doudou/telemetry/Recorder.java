@@ -1,5 +1,6 @@
 package io.doudou.telemetry;
 
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Keeps the spans that have ended, for tests that wait for them. */
 final class Recorder implements SpanExporter {
@@ -65,6 +67,10 @@ final class Recorder implements SpanExporter {
         return all.stream()
                 .filter(other -> other.getSpanId().equals(span.getParentSpanId()))
                 .findFirst();
+    }
+
+    static <T> Function<SpanData, T> attribute(AttributeKey<T> key) {
+        return span -> span.getAttributes().get(key);
     }
 
     /** Whether all ended spans have been taken. */

@@ -1,5 +1,7 @@
 package io.doudou.telemetry;
 
+import static io.doudou.telemetry.Recorder.attribute;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,10 +75,8 @@ class StreamSpansTest {
 
         assertThat(pair())
                 .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.UNSET)
-                .allMatch(
-                        span ->
-                                Boolean.TRUE.equals(
-                                        span.getAttributes().get(AttributeKeys.CANCELLED)));
+                .extracting(attribute(AttributeKeys.CANCELLED))
+                .containsOnly(true);
     }
 
     @Test
@@ -100,7 +100,7 @@ class StreamSpansTest {
         }
 
         assertThat(pair())
-                .extracting(span -> span.getAttributes().get(AttributeKeys.FAULT_CODE))
+                .extracting(attribute(AttributeKeys.FAULT_CODE))
                 .containsOnly("count.unlucky");
     }
 }

@@ -177,8 +177,7 @@ class ZooKeeperFaultsTest {
             assertThat(registry.lookup("users").getFirst().nodes()).isEqualTo(largest.nodes());
             assertThatThrownBy(() -> registry.register(large(525_000)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("1048575")
-                    .hasMessageContaining("jute.maxbuffer");
+                    .hasMessageContainingAll("1048575", "jute.maxbuffer");
         }
     }
 

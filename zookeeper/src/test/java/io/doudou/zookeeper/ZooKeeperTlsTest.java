@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.fault.Unreachable;
-import io.doudou.registry.Node;
-import io.doudou.registry.Service;
 import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.Test;
@@ -18,8 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 
 /** A real server, in a process of its own, that speaks TLS. */
 @Timeout(120)
@@ -40,8 +36,7 @@ class ZooKeeperTlsTest {
             var trust = certificate.certificate().toString();
             try (var registry = open(encrypted.with(ZooKeeperOptions.TRUST, trust))) {
                 assertThat(registry.list()).isEmpty();
-                var node = new Node("a", "http://127.0.0.1:1", Map.of());
-                registry.register(Service.of("users", List.of(node)));
+                registry.register(ZooKeeperFaultsTest.service("a"));
                 assertThat(registry.list()).containsExactly("users");
             }
             var shortTimeout = encrypted.with(ZooKeeperOptions.TIMEOUT, Duration.ofSeconds(1));
