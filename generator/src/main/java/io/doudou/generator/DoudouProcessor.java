@@ -5,7 +5,6 @@ import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
-import io.doudou.generator.model.Table;
 import io.doudou.generator.read.Comments;
 import io.doudou.generator.read.ElementOrigin;
 import io.doudou.generator.read.ModelReader;
@@ -83,13 +82,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         try {
             var options = ProcessorOptions.read(processingEnv.getOptions());
             for (var type : typesOf(annotations, round)) {
-                if (isService(type)) {
-                    process(type, options, round.processingOver());
-                } else if (hasAnnotation(type, TABLE)) {
-                    processTable(type, options, round.processingOver());
-                } else {
-                    processTopics(type, options, round.processingOver());
-                }
+                process(type, options, round.processingOver());
             }
         } catch (IllegalArgumentException invalidOption) {
             processingEnv.getMessager().printError(invalidOption.getMessage());
@@ -130,6 +123,21 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private void process(TypeElement type, Options options, boolean isLastRound) {
+        try {
+            if (isService(type)) {
+                processService(type, options, isLastRound);
+            } else if (hasAnnotation(type, TABLE)) {
+                processTable(type, options, isLastRound);
+            } else {
+                processTopics(type, options, isLastRound);
+            }
+        } catch (IOException failure) {
+            processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
+        }
+    }
+
+    private void processService(TypeElement type, Options options, boolean isLastRound)
+            throws IOException {
         var reader = new ServiceReader(elements(), options, Comments.of(processingEnv));
         var service = reader.read(type);
         if (defers(reader, type, isLastRound)) {
@@ -141,24 +149,30 @@ public final class DoudouProcessor extends AbstractProcessor {
             return;
         }
         if (service.settings().remote()) {
-            write(JavaWriter.writeClient(service, isGeneratedVisible(type)), type);
-        } else {
-            numbered(service.javaName(), ShapesReader.read(service), type)
-                    .ifPresent(shapes -> write(service, shapes, type));
+            writeSources(javaWriter(type).writeClient(service), type);
+            return;
+        }
+        var shapes = numbered(service.javaName(), ShapesReader.read(service), type);
+        if (shapes.isPresent()) {
+            writeSources(javaWriter(type).write(service, shapes.get()), type);
+            writeDocuments(service, type);
         }
     }
 
-    private void processTopics(TypeElement type, Options options, boolean isLastRound) {
+    private void processTopics(TypeElement type, Options options, boolean isLastRound)
+            throws IOException {
         var reader = new TopicsReader(elements(), options, Comments.of(processingEnv));
         var topics = reader.read(type);
         if (!defers(reader, type, isLastRound) && reportAll(reader, Checks.of(topics), type)) {
-            numbered(topics.contract().javaName(), ShapesReader.read(topics), type)
-                    .map(shapes -> JavaWriter.write(topics, shapes, isGeneratedVisible(type)))
-                    .ifPresent(sources -> write(sources, type));
+            var shapes = numbered(topics.contract().javaName(), ShapesReader.read(topics), type);
+            if (shapes.isPresent()) {
+                writeSources(javaWriter(type).write(topics, shapes.get()), type);
+            }
         }
     }
 
-    private void processTable(TypeElement type, Options options, boolean isLastRound) {
+    private void processTable(TypeElement type, Options options, boolean isLastRound)
+            throws IOException {
         if (type.getKind() != ElementKind.RECORD || !isVisible(DAO, type)) {
             return;
         }
@@ -169,8 +183,8 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
         reader.problems().forEach(problem -> report(problem, type));
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
-            write(JavaWriter.write(table, isGeneratedVisible(type)), type);
-            writeDescription(table, type);
+            writeSources(javaWriter(type).write(table), type);
+            writeDocument(type, TableDocument.SUFFIX, TableDocument.write(table));
         }
     }
 
@@ -194,14 +208,6 @@ public final class DoudouProcessor extends AbstractProcessor {
         return reader.problems().isEmpty() && violations.isEmpty() && !reader.isUnresolved();
     }
 
-    private void writeDescription(Table table, TypeElement type) {
-        try {
-            writeDocument(table.javaName(), type, TableDocument.SUFFIX, TableDocument.write(table));
-        } catch (IOException failure) {
-            processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
-        }
-    }
-
     /** Assigns the saved field numbers; empty after reporting a conflict or an unreadable file. */
     private Optional<Shapes> numbered(JavaName name, Shapes shapes, TypeElement type) {
         try {
@@ -211,16 +217,6 @@ public final class DoudouProcessor extends AbstractProcessor {
         } catch (IllegalArgumentException invalidFile) {
             processingEnv.getMessager().printError(invalidFile.getMessage(), type);
             return Optional.empty();
-        }
-    }
-
-    private void write(List<SourceText> sources, TypeElement type) {
-        try {
-            for (var source : sources) {
-                writeSource(source, type);
-            }
-        } catch (IOException failure) {
-            processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
         }
     }
 
@@ -247,27 +243,8 @@ public final class DoudouProcessor extends AbstractProcessor {
         return type.getEnclosingElement() instanceof TypeElement outer ? outermost(outer) : type;
     }
 
-    private void write(Service service, Shapes shapes, TypeElement type) {
-        try {
-            for (var source : JavaWriter.write(service, shapes, isGeneratedVisible(type))) {
-                writeSource(source, type);
-            }
-            for (var dialect : OpenApiDialect.values()) {
-                var text = OpenApiWriter.write(service, dialect);
-                writeDocument(service.javaName(), type, dialect.suffix(), text);
-            }
-            writeDocument(
-                    service.javaName(),
-                    type,
-                    EndpointsWriter.SUFFIX,
-                    EndpointsWriter.write(service));
-        } catch (IOException failure) {
-            processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
-        }
-    }
-
-    private boolean isGeneratedVisible(TypeElement type) {
-        return isVisible(JavaWriter.GENERATED.canonicalName(), type);
+    private JavaWriter javaWriter(TypeElement type) {
+        return new JavaWriter(isVisible(JavaWriter.GENERATED.canonicalName(), type));
     }
 
     private boolean isVisible(String name, TypeElement type) {
@@ -283,23 +260,29 @@ public final class DoudouProcessor extends AbstractProcessor {
         return processingEnv.getElementUtils();
     }
 
-    private void writeSource(SourceText source, TypeElement type) throws IOException {
-        var file = processingEnv.getFiler().createSourceFile(source.name().canonicalName(), type);
-        try (var out = file.openWriter()) {
-            out.write(source.text());
+    private void writeSources(List<SourceText> sources, TypeElement type) throws IOException {
+        for (var source : sources) {
+            var file =
+                    processingEnv.getFiler().createSourceFile(source.name().canonicalName(), type);
+            try (var out = file.openWriter()) {
+                out.write(source.text());
+            }
         }
     }
 
-    private void writeDocument(JavaName name, TypeElement type, String suffix, String text)
-            throws IOException {
-        var file =
-                processingEnv
-                        .getFiler()
-                        .createResource(
-                                StandardLocation.CLASS_OUTPUT,
-                                name.packageName(),
-                                name.simpleName() + suffix,
-                                type);
+    private void writeDocuments(Service service, TypeElement type) throws IOException {
+        for (var dialect : OpenApiDialect.values()) {
+            writeDocument(type, dialect.suffix(), OpenApiWriter.write(service, dialect));
+        }
+        writeDocument(type, EndpointsWriter.SUFFIX, EndpointsWriter.write(service));
+    }
+
+    /** Writes a resource that is named after the type, into its package. */
+    private void writeDocument(TypeElement type, String suffix, String text) throws IOException {
+        var packageName = elements().getPackageOf(type).getQualifiedName();
+        var name = type.getSimpleName() + suffix;
+        var filer = processingEnv.getFiler();
+        var file = filer.createResource(StandardLocation.CLASS_OUTPUT, packageName, name, type);
         try (var out = file.openOutputStream()) {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }

@@ -93,10 +93,9 @@ final class PlaceRules {
         } else if (hasBody) {
             add(
                     parameter,
-                    ("a request with a JSON body cannot also have the file %s: write the parts"
-                                            + " of the")
-                                    .formatted(parameter.name())
-                            + " body as parameters");
+                    "a request with a JSON body cannot also have the file "
+                            + parameter.name()
+                            + ": write the parts of the body as parameters");
         }
     }
 

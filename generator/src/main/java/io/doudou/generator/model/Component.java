@@ -23,19 +23,6 @@ public record Component(
         Hints hints,
         Origin origin) {
 
-    /** A component without hints. */
-    public Component(
-            String name,
-            String wireName,
-            List<String> otherWireNames,
-            boolean required,
-            TypeUse use,
-            Wire wire,
-            String doc,
-            Origin origin) {
-        this(name, wireName, otherWireNames, required, use, wire, doc, Hints.NONE, origin);
-    }
-
     public Component {
         otherWireNames = List.copyOf(otherWireNames);
     }

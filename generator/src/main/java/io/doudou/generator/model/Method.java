@@ -45,40 +45,6 @@ public record Method(
         thrown = List.copyOf(thrown);
     }
 
-    /** A method with a plain result and the default status. */
-    public Method(
-            String name,
-            String routeName,
-            Verb verb,
-            String path,
-            String doc,
-            List<Parameter> parameters,
-            TypeUse result,
-            String resultDoc,
-            List<FaultDoc> faults,
-            List<JavaName> thrown,
-            boolean idempotent,
-            boolean deprecated,
-            Origin origin) {
-        this(
-                name,
-                routeName,
-                verb,
-                path,
-                doc,
-                parameters,
-                result,
-                Success.PLAIN,
-                resultDoc,
-                faults,
-                thrown,
-                AccessRule.UNSAID,
-                idempotent,
-                deprecated,
-                MethodSettings.NONE,
-                origin);
-    }
-
     /** A method without a route, whose only purpose is that its body gets a codec. */
     public static Method taking(
             Parameter body, String name, String doc, boolean deprecated, Origin origin) {
@@ -90,11 +56,14 @@ public record Method(
                 doc,
                 List.of(body),
                 TypeUse.of(new Type.Nothing()),
+                Success.PLAIN,
                 "",
                 List.of(),
                 List.of(),
+                AccessRule.UNSAID,
                 false,
                 deprecated,
+                MethodSettings.NONE,
                 origin);
     }
 
@@ -119,7 +88,7 @@ public record Method(
         return !settings.mediaType().isEmpty() && !returnsCustomJson() && !returnsEmptyWithType();
     }
 
-    /** Whether the method is {@code void} and its empty response has a {@code BodyKind-Type}. */
+    /** Whether the method is {@code void} and its empty response has a {@code Content-Type}. */
     public boolean returnsEmptyWithType() {
         return !settings.mediaType().isEmpty()
                 && result.type() instanceof Type.Nothing

@@ -29,27 +29,14 @@ public record Parameter(
         Hints hints,
         Origin origin) {
 
-    /** A parameter without hints. */
-    public Parameter(
-            String name,
-            Place place,
-            String wireName,
-            boolean required,
-            TypeUse use,
-            Wire wire,
-            String doc,
-            List<Parameter> components,
-            Origin origin) {
-        this(name, place, wireName, required, use, wire, doc, components, Hints.NONE, origin);
-    }
-
     public Parameter {
         components = List.copyOf(components);
     }
 
     /** A required JSON body. */
     public static Parameter body(String name, TypeUse use, Origin origin) {
-        return new Parameter(name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), origin);
+        return new Parameter(
+                name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), Hints.NONE, origin);
     }
 
     /** This parameter, or the leaves of its components. */

@@ -30,28 +30,6 @@ public record Service(
         InterfaceSettings settings,
         Origin origin) {
 
-    /** A service without interface-level settings. */
-    public Service(
-            JavaName javaName,
-            String name,
-            String doc,
-            List<Method> methods,
-            List<Declaration> declarations,
-            Set<String> memberTypes,
-            Options options,
-            Origin origin) {
-        this(
-                javaName,
-                name,
-                doc,
-                methods,
-                declarations,
-                memberTypes,
-                options,
-                InterfaceSettings.NONE,
-                origin);
-    }
-
     public Service {
         methods = List.copyOf(methods);
         declarations =

@@ -30,7 +30,7 @@ public final class Cases {
 
     private static void appendSnake(StringBuilder snake, String text, int index) {
         char current = text.charAt(index);
-        char lowered = isUpper(current) ? (char) (current - 'A' + 'a') : current;
+        char lowered = isUpper(current) ? Character.toLowerCase(current) : current;
         char next = index + 1 < text.length() ? text.charAt(index + 1) : 0;
         if (!isBorder(current, next)) {
             snake.append(current == ' ' || current == '-' ? '_' : lowered);
@@ -63,8 +63,8 @@ public final class Cases {
         for (int i = 0; i < text.length(); i++) {
             char current = text.charAt(i);
             if (isUpper(current) || isLower(current)) {
-                boolean lowerIt = i == 0 && !capitalFirst;
-                camel.append(capitalNext ? upper(current) : lowerIt ? lower(current) : current);
+                char letter = i == 0 ? Character.toLowerCase(current) : current;
+                camel.append(capitalNext ? Character.toUpperCase(letter) : letter);
                 capitalNext = false;
             } else if (isDigit(current)) {
                 camel.append(current);
@@ -74,14 +74,6 @@ public final class Cases {
             }
         }
         return camel.toString();
-    }
-
-    private static char upper(char letter) {
-        return isLower(letter) ? (char) (letter - 'a' + 'A') : letter;
-    }
-
-    private static char lower(char letter) {
-        return isUpper(letter) ? (char) (letter - 'A' + 'a') : letter;
     }
 
     private static boolean isUpper(char character) {

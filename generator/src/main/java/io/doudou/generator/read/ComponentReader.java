@@ -88,11 +88,7 @@ final class ComponentReader {
         return components;
     }
 
-    private Hints hints(
-            RecordComponentElement component,
-            TypeUse use,
-            Site site,
-            List<AnnotationMirror> mirrors) {
+    private Hints hints(Element component, TypeUse use, Site site, List<AnnotationMirror> mirrors) {
         var annotated = hints.read(mirrors, use, site);
         if (!context.annotations().has(component, OTHER_MEMBERS)) {
             return annotated;

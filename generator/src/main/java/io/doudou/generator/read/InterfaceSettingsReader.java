@@ -32,13 +32,10 @@ final class InterfaceSettingsReader {
 
     InterfaceSettings read(TypeElement service, Site site) {
         var annotations = context.annotations();
-        annotations
-                .find(service, MethodReader.STATUS)
-                .filter(each -> (int) annotations.value(each, "value") != 0)
-                .ifPresent(
-                        _ ->
-                                context.reportError(
-                                        site, "a success status can only be set on a method"));
+        var status = annotations.find(service, MethodReader.STATUS);
+        if (status.isPresent() && (int) annotations.value(status.get(), "value") != 0) {
+            context.reportError(site, "a success status can only be set on a method");
+        }
         var version =
                 annotations
                         .find(service, VERSION)

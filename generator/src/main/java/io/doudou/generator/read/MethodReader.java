@@ -190,15 +190,8 @@ final class MethodReader {
     }
 
     private void checkParameterNames(ExecutableElement method, Site here) {
-        boolean areMissing =
-                !here.isInSource()
-                        && method.getParameters().stream()
-                                .anyMatch(
-                                        each ->
-                                                SYNTHETIC_NAME
-                                                        .matcher(each.getSimpleName())
-                                                        .matches());
-        if (areMissing) {
+        var names = method.getParameters().stream().map(each -> each.getSimpleName().toString());
+        if (!here.isInSource() && names.anyMatch(SYNTHETIC_NAME.asMatchPredicate())) {
             var reason = "its class file keeps no names of parameters";
             context.reportError(here, reason + ": compile it with -parameters");
         }

@@ -1,5 +1,6 @@
 package io.doudou.generator.read;
 
+import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
@@ -119,13 +120,8 @@ public final class TableReader extends ModelReader {
     private Table.Column column(
             RecordComponentElement component, Element field, DocComment doc, Site here) {
         var name = component.getSimpleName().toString();
-        var read =
-                declarations
-                        .types()
-                        .read(
-                                component.asType(),
-                                Annotations.ofUse(field, component.asType()),
-                                here);
+        var annotations = Annotations.ofUse(field, component.asType());
+        var read = declarations.types().read(component.asType(), annotations, here);
         // Constraints apply to input only; a stored row must always be readable.
         var use = new TypeUse(read.type(), read.nullable(), List.of());
         if (use.value().type() instanceof Type.Anything) {
@@ -219,6 +215,7 @@ public final class TableReader extends ModelReader {
                 declarations.all(),
                 Set.of(),
                 reading.options(),
+                InterfaceSettings.NONE,
                 site.origin());
     }
 }

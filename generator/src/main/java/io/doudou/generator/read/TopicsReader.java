@@ -1,5 +1,6 @@
 package io.doudou.generator.read;
 
+import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
@@ -59,6 +60,7 @@ public final class TopicsReader extends ModelReader {
                         declarations.all(),
                         memberTypes(type),
                         reading.options(),
+                        InterfaceSettings.NONE,
                         site.origin());
         return new Topics(contract, topics);
     }

@@ -225,10 +225,8 @@ final class TypeReader {
             case Envelope.CREATED, Envelope.REPLY ->
                     unsupported(
                             site,
-                            "a "
-                                    + element.getSimpleName()
-                                    + " must be the whole result of a"
-                                    + " method");
+                            "a %s must be the whole result of a method"
+                                    .formatted(element.getSimpleName()));
             case "java.lang.Object" -> new Type.Anything();
             case "io.doudou.service.Change" -> new Type.ChangeOf(argument(type, 0, site));
             case "io.doudou.stream.Source" -> new Type.StreamOf(argument(type, 0, site));

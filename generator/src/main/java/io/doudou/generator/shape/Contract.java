@@ -42,13 +42,8 @@ public record Contract(String name, Shapes shapes, NumberLock lock) {
         for (var field : message.fields()) {
             var fieldMessage = messages.get(field.type());
             fingerprints.append(' ').append(field.cardinality()).append(' ').append(field.kind());
-            fingerprints
-                    .append('(')
-                    .append(
-                            fieldMessage == null
-                                    ? enumOf(field)
-                                    : fingerprint(fieldMessage, messages))
-                    .append(')');
+            var type = fieldMessage == null ? enumOf(field) : fingerprint(fieldMessage, messages);
+            fingerprints.append('(').append(type).append(')');
         }
         return fingerprints.toString();
     }

@@ -71,12 +71,9 @@ public final class PackageNumbers {
         var uses = new TreeMap<String, Integer>();
         for (var each : contracts) {
             var protoNames = names.of(each);
-            each.fingerprints()
-                    .keySet()
-                    .forEach(
-                            name ->
-                                    uses.merge(
-                                            protoNames.getOrDefault(name, name), 1, Integer::sum));
+            for (var name : each.fingerprints().keySet()) {
+                uses.merge(protoNames.getOrDefault(name, name), 1, Integer::sum);
+            }
         }
         return uses.entrySet().stream()
                 .filter(use -> use.getValue() > 1 || shared.contains(use.getKey()))
@@ -114,11 +111,9 @@ public final class PackageNumbers {
             boolean isSame = other.name().equals(moved.name());
             if (isSame != (other.number() == moved.number())
                     || (isSame && !other.type().equals(moved.type()))) {
-                problems.computeIfAbsent(contract.name(), _ -> new ArrayList<>())
-                        .add(
-                                new Problem(
-                                        Origin.NONE,
-                                        conflictMessage(contract, message, moved, other)));
+                var conflict =
+                        new Problem(Origin.NONE, conflictMessage(contract, message, moved, other));
+                problems.computeIfAbsent(contract.name(), _ -> new ArrayList<>()).add(conflict);
                 return;
             }
         }

@@ -20,8 +20,12 @@ final class EmptyValues {
     private EmptyValues() {}
 
     /** The initial value of a component's local variable. */
-    static CodeBlock initial(Component component, Service service) {
+    static CodeBlock initial(Component component, Service service, CodecNames names) {
         var use = component.use();
+        var declared = component.hints().defaultValue();
+        if (declared.isPresent()) {
+            return defaultValue(declared.get(), use.type(), names);
+        }
         if (use.type() instanceof Type.OptionalOf optional) {
             return Optionals.empty(optional);
         }
@@ -49,6 +53,18 @@ final class EmptyValues {
             case Type.EnumRef _ -> CodeBlock.of("$L.ordinal() > 0", value);
             case Type.Scalar scalar -> isNotZero(scalar.kind(), value);
             default -> CodeBlock.of("!$L.isEmpty()", value);
+        };
+    }
+
+    private static CodeBlock defaultValue(String text, Type type, CodecNames names) {
+        return switch (type) {
+            case Type.Scalar scalar when scalar.kind() == ScalarKind.STRING ->
+                    CodeBlock.of("$S", text);
+            case Type.Scalar scalar ->
+                    CodeBlock.of("$T.$L.parse($S)", ModuleClasses.SCALAR, scalar.kind(), text);
+            case Type.EnumRef reference ->
+                    CodeBlock.of("$L.parse($S)", names.codec(reference), text);
+            default -> throw new IllegalArgumentException("no default of " + type);
         };
     }
 

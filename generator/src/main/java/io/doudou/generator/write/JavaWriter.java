@@ -12,7 +12,6 @@ import io.doudou.generator.shape.Shapes;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Writes the Java classes of one service, topic interface or {@code @Table} record. */
 public final class JavaWriter {
@@ -28,87 +27,60 @@ public final class JavaWriter {
 
     private static final String WRITER = "io.doudou.generator";
 
-    private final Service service;
     private final boolean isGeneratedVisible;
 
-    private JavaWriter(Service service, boolean isGeneratedVisible) {
-        this.service = service;
+    /**
+     * Creates a writer.
+     *
+     * @param isGeneratedVisible whether the module being compiled can see {@link #GENERATED}
+     */
+    public JavaWriter(boolean isGeneratedVisible) {
         this.isGeneratedVisible = isGeneratedVisible;
     }
 
-    /**
-     * Generates the four files of a service.
-     *
-     * @param shapes its message descriptors with their final field numbers
-     * @param isGeneratedVisible whether the service's module can see {@link #GENERATED}
-     */
-    public static List<SourceText> write(
-            Service service, Shapes shapes, boolean isGeneratedVisible) {
+    /** Generates the four files of a service; its descriptors have their final field numbers. */
+    public List<SourceText> write(Service service, Shapes shapes) {
         var names = new CodecNames(service);
-        var writer = new JavaWriter(service, isGeneratedVisible);
-        return Stream.of(
-                        new RoutesWriter(service, names).write(),
-                        new ClientWriter(service, names).write(),
-                        new CodecsWriter(service, names).write(),
-                        new ShapesWriter(service, shapes).write())
-                .map(writer::file)
-                .toList();
+        return List.of(
+                file(service, new RoutesWriter(service, names).write()),
+                file(service, new ClientWriter(service, names).write()),
+                file(service, new CodecsWriter(service, names).write()),
+                file(service, new ShapesWriter(service, shapes).write()));
     }
 
-    /**
-     * Generates the client and codecs of a {@code @Remote} service.
-     *
-     * @param isGeneratedVisible whether the service's module can see {@link #GENERATED}
-     */
-    public static List<SourceText> writeClient(Service service, boolean isGeneratedVisible) {
+    /** Generates the client and codecs of a {@code @Remote} service. */
+    public List<SourceText> writeClient(Service service) {
         var names = new CodecNames(service);
-        var writer = new JavaWriter(service, isGeneratedVisible);
-        return Stream.of(
-                        new ClientWriter(service, names).write(),
-                        new CodecsWriter(service, names).write())
-                .map(writer::file)
-                .toList();
+        return List.of(
+                file(service, new ClientWriter(service, names).write()),
+                file(service, new CodecsWriter(service, names).write()));
     }
 
-    /**
-     * Generates the three files of a topic interface.
-     *
-     * @param shapes the message descriptors of its events, with their final field numbers
-     * @param isGeneratedVisible whether the interface's module can see {@link #GENERATED}
-     */
-    public static List<SourceText> write(Topics topics, Shapes shapes, boolean isGeneratedVisible) {
+    /** Generates the three files of a topic interface; its descriptors have their final numbers. */
+    public List<SourceText> write(Topics topics, Shapes shapes) {
         var contract = topics.contract();
         var names = new CodecNames(contract);
-        var writer = new JavaWriter(contract, isGeneratedVisible);
-        return Stream.of(
-                        new TopicsWriter(topics, names).write(),
-                        new CodecsWriter(contract, names).write(),
-                        new ShapesWriter(contract, shapes).write())
-                .map(writer::file)
-                .toList();
+        return List.of(
+                file(contract, new TopicsWriter(topics, names).write()),
+                file(contract, new CodecsWriter(contract, names).write()),
+                file(contract, new ShapesWriter(contract, shapes).write()));
     }
 
-    /**
-     * Generates the files of a {@code @Table} record: its DAO, its jOOQ table, and codecs if it has
-     * JSON columns.
-     *
-     * @param isGeneratedVisible whether the record's module can see {@link #GENERATED}
-     */
-    public static List<SourceText> write(Table table, boolean isGeneratedVisible) {
+    /** Generates the DAO and the jOOQ table of a record, and codecs if it has JSON columns. */
+    public List<SourceText> write(Table table) {
         var contract = table.contract();
         var names = new CodecNames(contract);
-        var writer = new JavaWriter(contract, isGeneratedVisible);
-        var types = new ArrayList<TypeSpec>();
-        types.add(new DaoWriter(table, names).write());
-        types.add(new TableWriter(table).write());
+        var files = new ArrayList<SourceText>();
+        files.add(file(contract, new DaoWriter(table, names).write()));
+        files.add(file(contract, new TableWriter(table).write()));
         if (!contract.methods().isEmpty()) {
-            types.add(new CodecsWriter(contract, names).write());
+            files.add(file(contract, new CodecsWriter(contract, names).write()));
         }
-        return types.stream().map(writer::file).toList();
+        return files;
     }
 
     /** Whether a type that the service uses has the name of one in {@code java.lang}. */
-    private boolean hidesJavaLang() {
+    private static boolean hidesJavaLang(Service service) {
         return service.declarations().stream()
                 .map(declaration -> declaration.javaName().simpleNames().getFirst())
                 .anyMatch(JavaWriter::isInJavaLang);
@@ -118,7 +90,7 @@ public final class JavaWriter {
         return Object.class.getResource(name + ".class") != null;
     }
 
-    private SourceText file(TypeSpec type) {
+    private SourceText file(Service service, TypeSpec type) {
         var builder = type.toBuilder();
         if (isGeneratedVisible) {
             builder.addAnnotation(
@@ -135,7 +107,7 @@ public final class JavaWriter {
         var file =
                 JavaFile.builder(packageName, builder.build())
                         .indent("    ")
-                        .skipJavaLangImports(!hidesJavaLang())
+                        .skipJavaLangImports(!hidesJavaLang(service))
                         .build();
         var text = LineWrapper.wrap(file.toString());
         return new SourceText(new JavaName(packageName, List.of(type.name())), text);

@@ -7,6 +7,7 @@ import io.doudou.generator.model.FaultDoc;
 import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
@@ -210,12 +211,12 @@ public final class OpenApiWriter {
                     responses.put(
                             status(method, "204"),
                             described(method.resultDoc(), "Done.")
-                                    .putAll(SuccessHeaders.of(method.success())));
+                                    .putAll(successHeaders(method.success())));
             case Type.Download _ ->
                     responses.put(
                             "200",
                             described(method.resultDoc(), "The file.")
-                                    .put("headers", fileHeaders())
+                                    .putAll(fileHeaders())
                                     .putAll(Json.content("*/*", dialect.file())));
             case Type.StreamOf stream ->
                     responses.put(
@@ -229,7 +230,7 @@ public final class OpenApiWriter {
                 responses.put(
                         success.isEmptyWhenAbsent() ? "200" : status(method, "200"),
                         described(method.resultDoc(), "The result.")
-                                .putAll(SuccessHeaders.of(success))
+                                .putAll(successHeaders(success))
                                 .put("content", result(method, result)));
                 if (success.isEmptyWhenAbsent()) {
                     responses.put("204", described("", "There is none."));
@@ -246,7 +247,7 @@ public final class OpenApiWriter {
         var type = method.returnsCustomJson() ? method.settings().mediaType() : JSON;
         var schema = Json.object().put("schema", schemas.ofValue(result, ""));
         var content = Json.object().put(type, schema);
-        if (!method.settings().xmlType().isEmpty()) {
+        if (method.returnsXml()) {
             content.put(method.settings().xmlType(), schema);
         }
         return result.value().type() instanceof Type.Reference message && isFromProto(message)
@@ -287,12 +288,22 @@ public final class OpenApiWriter {
                 .put("text/event-stream", Json.object().put("schema", events));
     }
 
+    private static Json.Members successHeaders(Success success) {
+        return switch (success.form()) {
+            case CREATED -> responseHeader("Location", "Where it is.");
+            case PLAIN, REPLY -> Json.object();
+        };
+    }
+
     private static Json.Members fileHeaders() {
-        var disposition =
-                Json.object()
-                        .put("description", "The name of the file (RFC 6266).")
-                        .put("schema", Json.object().put("type", "string"));
-        return Json.object().put("Content-Disposition", disposition);
+        return responseHeader("Content-Disposition", "The name of the file (RFC 6266).");
+    }
+
+    /** The member {@code headers} of a response that has one header. */
+    private static Json.Members responseHeader(String name, String doc) {
+        var text = Json.object().put("type", "string");
+        var header = Json.object().put("description", doc).put("schema", text);
+        return Json.object().put("headers", Json.object().put(name, header));
     }
 
     /** Descriptions by status, in the order of the statuses. */

@@ -42,12 +42,8 @@ final class ReadRecord {
         var code = CodeBlock.builder();
         for (int i = 0; i < locals.size(); i++) {
             var component = record.components().get(i);
-            code.addStatement(
-                    "$T $L = $L",
-                    types.of(component.use()),
-                    locals.get(i),
-                    FallbackCode.of(component, names)
-                            .orElseGet(() -> EmptyValues.initial(component, types.service())));
+            var initial = EmptyValues.initial(component, types.service(), names);
+            code.addStatement("$T $L = $L", types.of(component.use()), locals.get(i), initial);
         }
         var fields = names.member(new Type.RecordRef(record.name()), names.fields(record.name()));
         code.addStatement("var object = in.object($L)", fields);

@@ -2,7 +2,6 @@ package io.doudou.generator.write;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeSpec;
 
@@ -75,10 +74,8 @@ final class ShapesWriter {
                                 + " JSON.\n",
                         JavaTypes.className(service.javaName()))
                 .addField(
-                        FieldSpec.builder(ModuleClasses.SERVICE_SHAPES, SHAPES)
-                                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                                .initializer("describe()")
-                                .build())
+                        Constants.field(
+                                ModuleClasses.SERVICE_SHAPES, SHAPES, CodeBlock.of("describe()")))
                 .addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build())
                 .addMethod(
                         MethodSpec.methodBuilder("shapes")
@@ -143,7 +140,7 @@ final class ShapesWriter {
                 return false;
             }
         }
-        return message.form().name().equals("RECORD") && !message.fields().isEmpty();
+        return message.form() == Form.RECORD && !message.fields().isEmpty();
     }
 
     /** Encoded as strings, which compile faster than calls; large services have many messages. */

@@ -44,11 +44,8 @@ final class TopicsWriter {
     }
 
     private FieldSpec field(Topics.Topic topic) {
-        return FieldSpec.builder(
-                        publisherType(topic),
-                        topic.method().name(),
-                        Modifier.PRIVATE,
-                        Modifier.FINAL)
+        var name = topic.method().name();
+        return FieldSpec.builder(publisherType(topic), name, Modifier.PRIVATE, Modifier.FINAL)
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.generator.write;
 
+import io.doudou.generator.model.AccessRule;
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
@@ -9,15 +10,19 @@ import io.doudou.generator.model.Declaration.EnumType;
 import io.doudou.generator.model.Declaration.RecordType;
 import io.doudou.generator.model.Declaration.Variant;
 import io.doudou.generator.model.FaultDoc;
+import io.doudou.generator.model.Hints;
+import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Method;
+import io.doudou.generator.model.MethodSettings;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
@@ -37,6 +42,8 @@ final class SampleService {
 
     private static final TypeUse TEXT = scalar(ScalarKind.STRING);
     private static final TypeUse BOOK = TypeUse.of(new Type.RecordRef("Book"));
+    private static final TypeUse PAGE = TypeUse.of(new Type.RecordRef("PageOfBook"));
+    private static final TypeUse EVERYTHING = TypeUse.of(new Type.RecordRef("Everything"));
     private static final TypeUse COLOR = TypeUse.of(new Type.EnumRef("Color"));
     private static final TypeUse SHAPE = TypeUse.of(new Type.ChoiceRef("Shape"));
     private static final TypeUse NOTHING = TypeUse.of(new Type.Nothing());
@@ -62,10 +69,11 @@ final class SampleService {
                 List.of(book(), color(), everything(), pageOfBook(), circle(), shape()),
                 Set.of(),
                 Options.NONE,
+                InterfaceSettings.NONE,
                 Origin.NONE);
     }
 
-    /** Uses every parameter location of a GET, and documents a fault. */
+    /** Uses every parameter location of a GET. */
     private static Method getBook() {
         return method(
                 Verb.GET,
@@ -90,38 +98,25 @@ final class SampleService {
                 Place.QUERY,
                 "page",
                 false,
-                orNull(TypeUse.of(new Type.RecordRef("PageOfBook"))),
+                orNull(PAGE),
                 Wire.NONE,
                 "",
                 List.of(size, color),
+                Hints.NONE,
                 Origin.NONE);
     }
 
     /** Takes and returns a stream. */
     private static Method sortBooks() {
-        return method(
-                Verb.POST,
-                "sortBooks",
-                "/sort",
-                "",
-                TypeUse.of(new Type.StreamOf(BOOK)),
-                parameter(
-                        Place.BODY,
-                        "books",
-                        true,
-                        TypeUse.of(new Type.StreamOf(BOOK)),
-                        "As they are found."));
+        var stream = TypeUse.of(new Type.StreamOf(BOOK));
+        var books = parameter(Place.BODY, "books", true, stream, "As they are found.");
+        return method(Verb.POST, "sortBooks", "/sort", "", stream, books);
     }
 
     private static Method putBook() {
-        return method(
-                Verb.PUT,
-                "putBook",
-                "/book/{id}",
-                "",
-                NOTHING,
-                parameter(Place.PATH, "id", true, scalar(ScalarKind.LONG), ""),
-                parameter(Place.BODY, "book", true, BOOK, "As it will be."));
+        var id = parameter(Place.PATH, "id", true, scalar(ScalarKind.LONG), "");
+        var book = parameter(Place.BODY, "book", true, BOOK, "As it will be.");
+        return method(Verb.PUT, "putBook", "/book/{id}", "", NOTHING, id, book);
     }
 
     private static Method postBook() {
@@ -137,33 +132,18 @@ final class SampleService {
     }
 
     private static Method deleteBook() {
-        return method(
-                Verb.DELETE,
-                "deleteBook",
-                "/book",
-                "",
-                NOTHING,
-                parameter(Place.QUERY, "born", true, past(), "When it was printed."));
+        var born = parameter(Place.QUERY, "born", true, past(), "When it was printed.");
+        return method(Verb.DELETE, "deleteBook", "/book", "", NOTHING, born);
     }
 
     private static Method patchBook() {
-        return method(
-                Verb.PATCH,
-                "patchBook",
-                "/book",
-                "",
-                TypeUse.of(new Type.RecordRef("PageOfBook")),
-                parameter(Place.BODY, "all", false, orNull(everythingRef()), ""));
+        var all = parameter(Place.BODY, "all", false, orNull(EVERYTHING), "");
+        return method(Verb.PATCH, "patchBook", "/book", "", PAGE, all);
     }
 
     private static Method drawing() {
-        return method(
-                Verb.POST,
-                "drawing",
-                "/drawing",
-                "",
-                listOf(SHAPE),
-                parameter(Place.BODY, "shape", true, SHAPE, ""));
+        var shape = parameter(Place.BODY, "shape", true, SHAPE, "");
+        return method(Verb.POST, "drawing", "/drawing", "", listOf(SHAPE), shape);
     }
 
     private static Method postCover() {
@@ -193,36 +173,34 @@ final class SampleService {
                         new FaultDoc("Fault", OptionalInt.of(404), Optional.empty(), "when sold"),
                         new FaultDoc(
                                 "IOException", OptionalInt.empty(), Optional.empty(), "never"));
-        var plain = method(Verb.POST, "fail", "/fail", "Fails.", NOTHING);
         return new Method(
-                plain.name(),
-                plain.routeName(),
-                plain.verb(),
-                plain.path(),
-                plain.doc(),
-                plain.parameters(),
-                plain.result(),
+                "fail",
+                "fail",
+                Verb.POST,
+                "/fail",
+                "Fails.",
+                List.of(),
+                NOTHING,
+                Success.PLAIN,
                 "Nothing good.",
                 faults,
                 List.of(),
+                AccessRule.UNSAID,
                 false,
                 true,
+                MethodSettings.NONE,
                 Origin.NONE);
     }
 
     private static Declaration book() {
-        return new RecordType(
+        return record(
                 "Book",
-                javaName("Book"),
-                List.of(),
                 "A book, which may be bound with others.",
                 List.of(
                         component("title", true, TEXT, "On the cover."),
                         component("color", true, COLOR, "Of the back."),
                         component("sequel", false, orNull(BOOK), "What happens next."),
-                        component("copies", true, listOf(BOOK), "")),
-                false,
-                Origin.NONE);
+                        component("copies", true, listOf(BOOK), "")));
     }
 
     private static Declaration color() {
@@ -247,14 +225,7 @@ final class SampleService {
         components.add(component("array", true, TypeUse.of(new Type.ArrayOf(TEXT)), ""));
         components.add(component("limited", true, limited(), "Not much."));
         components.add(component("past", true, past(), "Long ago."));
-        return new RecordType(
-                "Everything",
-                javaName("Everything"),
-                List.of(),
-                "",
-                components,
-                false,
-                Origin.NONE);
+        return record("Everything", "", components);
     }
 
     private static Declaration pageOfBook() {
@@ -270,14 +241,7 @@ final class SampleService {
 
     private static Declaration circle() {
         var radius = component("radius", true, scalar(ScalarKind.DOUBLE), "");
-        return new RecordType(
-                "Circle",
-                javaName("Circle"),
-                List.of(),
-                "Round.",
-                List.of(radius),
-                false,
-                Origin.NONE);
+        return record("Circle", "Round.", List.of(radius));
     }
 
     private static Declaration shape() {
@@ -308,22 +272,39 @@ final class SampleService {
                 doc,
                 List.of(parameters),
                 result,
+                Success.PLAIN,
                 "",
                 List.of(),
                 List.of(),
+                AccessRule.UNSAID,
                 verb.isIdempotent(),
                 false,
+                MethodSettings.NONE,
                 Origin.NONE);
     }
 
     private static Parameter parameter(
             Place place, String name, boolean required, TypeUse use, String doc) {
         return new Parameter(
-                name, place, name, required, use, Wire.NONE, doc, List.of(), Origin.NONE);
+                name,
+                place,
+                name,
+                required,
+                use,
+                Wire.NONE,
+                doc,
+                List.of(),
+                Hints.NONE,
+                Origin.NONE);
+    }
+
+    private static Declaration record(String name, String doc, List<Component> components) {
+        return new RecordType(name, javaName(name), List.of(), doc, components, false, Origin.NONE);
     }
 
     private static Component component(String name, boolean required, TypeUse use, String doc) {
-        return new Component(name, name, List.of(), required, use, Wire.NONE, doc, Origin.NONE);
+        return new Component(
+                name, name, List.of(), required, use, Wire.NONE, doc, Hints.NONE, Origin.NONE);
     }
 
     private static TypeUse limited() {
@@ -341,10 +322,6 @@ final class SampleService {
         var constraints =
                 Stream.of(limits).map(limit -> new Constraint(limit, "must be right")).toList();
         return new TypeUse(use.type(), use.nullable(), constraints);
-    }
-
-    private static TypeUse everythingRef() {
-        return TypeUse.of(new Type.RecordRef("Everything"));
     }
 
     private static TypeUse listOf(TypeUse element) {
