@@ -183,11 +183,8 @@ final class Choices {
             if (other != null && !other.equals(tag)) {
                 omissions.add(
                         node,
-                        "has "
-                                + target.name()
-                                + ", which another discriminator calls "
-                                + other.value()
-                                + "; only that one is known");
+                        "has %s, which another discriminator calls %s; only that one is known"
+                                .formatted(target.name(), other.value()));
             }
         }
     }

@@ -231,7 +231,7 @@ public record DocumentSources(
                             : List.of("Client", "Json", "Shapes", "Routes", "Impl");
             var name = scope.serviceName(word + "Service", suffixes);
             var nestedScope = scope.nested();
-            var taken = Names.scope();
+            var taken = new HashSet<String>();
             var rejections = Rejections.of(all);
             var methods = new ArrayList<Method>();
             for (var each : all) {

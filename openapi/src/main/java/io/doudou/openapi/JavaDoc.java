@@ -66,9 +66,7 @@ final class JavaDoc {
     private static List<String> blocks(String description) {
         var text = BREAK.matcher(description).replaceAll("\n\n");
         var separated = ITEM.matcher(MARK.matcher(text).replaceAll("")).replaceAll("\n\n$0");
-        return separated.strip().lines().anyMatch(each -> !each.isBlank())
-                ? List.of(separated.strip().split("\\R\\s*\\R"))
-                : List.of();
+        return separated.isBlank() ? List.of() : List.of(separated.strip().split("\\R\\s*\\R"));
     }
 
     private static String inline(String markdown) {

@@ -1,6 +1,5 @@
 package io.doudou.openapi;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -49,16 +48,11 @@ final class Names {
 
     /** {@code X-Rate-Limit} as {@code xRateLimit}. */
     static String member(String name) {
-        var words = words(name);
-        var joined =
-                words.isEmpty()
-                        ? ""
-                        : words.getFirst().toLowerCase(Locale.ROOT)
-                                + words.stream()
-                                        .skip(1)
-                                        .map(Names::capital)
-                                        .collect(Collectors.joining());
-        var legal = legal(joined, "value");
+        var joined = new StringBuilder();
+        for (var word : words(name)) {
+            joined.append(joined.isEmpty() ? word.toLowerCase(Locale.ROOT) : capital(word));
+        }
+        var legal = legal(joined.toString(), "value");
         return OBJECT_METHODS.contains(legal) ? legal + "Value" : legal;
     }
 
@@ -104,10 +98,6 @@ final class Names {
             unique = name + i;
         }
         return unique;
-    }
-
-    static Set<String> scope() {
-        return new HashSet<>();
     }
 
     private static List<String> words(String name) {

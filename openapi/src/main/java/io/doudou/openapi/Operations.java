@@ -162,7 +162,7 @@ final class Operations {
         private final boolean hasBodyVerb;
         private final List<Parameter> parameters = new ArrayList<>();
         private final List<Annotation> annotations = new ArrayList<>();
-        private final Set<String> taken = Names.scope();
+        private final Set<String> taken = new HashSet<>();
         private final PathTemplate template;
         private String path;
         private JavaType result = JavaType.VOID;
@@ -528,9 +528,8 @@ final class Operations {
             if (side == Side.SERVER) {
                 rejections.annotation(operation, results.status()).ifPresent(annotations::add);
             }
-            var found = results.result(headers);
-            annotations.addAll(found.annotations());
-            result = found.type();
+            result = results.type(headers);
+            annotations.addAll(results.annotations());
         }
 
         Method method(String name) {

@@ -32,17 +32,15 @@ final class Results {
         this.side = side;
     }
 
-    /**
-     * The result type, and the method annotations that belong to it.
-     *
-     * @param headers how response headers are handled
-     */
-    Result result(Headers headers) {
-        var type = withHeaders(value(), headers);
-        return new Result(type, List.copyOf(annotations));
+    /** The result type. */
+    JavaType type(Headers headers) {
+        return withHeaders(value(), headers);
     }
 
-    record Result(JavaType type, List<Annotation> annotations) {}
+    /** The method annotations that {@link #type} has found to belong to the result. */
+    List<Annotation> annotations() {
+        return annotations;
+    }
 
     /**
      * How the response headers of a document are handled.

@@ -216,7 +216,7 @@ final class Schemas {
     }
 
     private static List<Constant> constants(Schema schema) {
-        var taken = Names.scope();
+        var taken = new HashSet<String>();
         var constants = new ArrayList<Constant>();
         for (var each : schema.constants()) {
             var source = each.title().isBlank() ? each.text() : each.title();
@@ -239,7 +239,7 @@ final class Schemas {
     }
 
     private List<Component> components(Schema schema, Scope nestedScope) {
-        var taken = Names.scope();
+        var taken = new HashSet<String>();
         var required = schema.required();
         var discriminator = choices.tagOf(schema).map(Choices.Tag::member);
         var inXml =
@@ -299,11 +299,8 @@ final class Schemas {
         }
         omissions.add(
                 schema.node(),
-                "has "
-                        + all.size()
-                        + " properties, more than a record: those after "
-                        + first.lastEntry().getKey()
-                        + " are in a map");
+                "has %s properties, more than a record: those after %s are in a map"
+                        .formatted(all.size(), first.lastEntry().getKey()));
         return first;
     }
 

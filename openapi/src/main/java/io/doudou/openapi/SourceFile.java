@@ -348,18 +348,12 @@ final class SourceFile {
 
     /** Quotes a string as a Java literal. */
     static String quoted(String text) {
-        var literal = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char each = text.charAt(i);
-            switch (each) {
-                case '"' -> literal.append("\\\"");
-                case '\\' -> literal.append("\\\\");
-                case '\n' -> literal.append("\\n");
-                case '\r' -> literal.append("\\r");
-                case '\t' -> literal.append("\\t");
-                default -> literal.append(each);
-            }
-        }
-        return literal.append('"').toString();
+        var escaped =
+                text.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                        .replace("\t", "\\t");
+        return "\"" + escaped + "\"";
     }
 }

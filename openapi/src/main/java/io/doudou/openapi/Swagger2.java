@@ -219,7 +219,7 @@ final class Swagger2 {
         }
         var body = new LinkedHashMap<String, @Nullable Object>();
         body.put("description", first.get("description"));
-        body.put("required", isAnyRequired(parameters));
+        body.put("required", parameters.stream().anyMatch(Swagger2::isRequired));
         body.put("content", content);
         return body;
     }
@@ -231,15 +231,6 @@ final class Swagger2 {
             encodings.put(String.valueOf(each.get("name")), encoding(each));
         }
         return encodings;
-    }
-
-    private static boolean isAnyRequired(List<Map<String, @Nullable Object>> parameters) {
-        for (var each : parameters) {
-            if (isTrue(each, "required")) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static String formType(List<Map<String, @Nullable Object>> parameters, List<?> types) {
@@ -258,7 +249,7 @@ final class Swagger2 {
             var property = schema(each);
             property.put("description", each.get("description"));
             properties.put(name, property);
-            if (isTrue(each, "required")) {
+            if (isRequired(each)) {
                 required.add(name);
             }
         }
@@ -288,8 +279,8 @@ final class Swagger2 {
         return media;
     }
 
-    private static boolean isTrue(Map<String, @Nullable Object> part, String name) {
-        return Boolean.TRUE.equals(part.get(name));
+    private static boolean isRequired(Map<String, @Nullable Object> parameter) {
+        return Boolean.TRUE.equals(parameter.get("required"));
     }
 
     @SuppressWarnings("unchecked") // TreeReader converts all keys to strings

@@ -66,7 +66,7 @@ final class Checks {
 
     private void checkPackage(FileDescriptor file) {
         var name = Names.packageOf(file);
-        if (!Names.isPackage(name)) {
+        if (!SourceVersion.isName(name)) {
             var wrong = name.isEmpty() ? "the file has no package" : name + " is not valid";
             var advice =
                     ": write 'package' or 'option java_package' with a valid Java package"
@@ -87,9 +87,7 @@ final class Checks {
             if (each.getName().equals(type.getName())) {
                 report(
                         type,
-                        type.getName()
-                                + " is nested in a message of the same name:"
-                                + " rename one");
+                        type.getName() + " is nested in a message of the same name: rename one");
             }
         }
     }
@@ -173,10 +171,7 @@ final class Checks {
         if (nested.contains(name)) {
             report(
                     oneof,
-                    "the oneof would be the type "
-                            + name
-                            + ", which already exists:"
-                            + " rename it");
+                    "the oneof would be the type " + name + ", which already exists: rename it");
         }
     }
 

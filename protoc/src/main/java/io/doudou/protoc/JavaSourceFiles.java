@@ -31,13 +31,13 @@ final class JavaSourceFiles {
             FileDescriptor file, Collection<FileDescriptor> all) {
         var files = new JavaSourceFiles(file, all);
         for (var type : file.getEnumTypes()) {
-            files.add(type.getName(), (text, names) -> names.write(type, text));
+            files.add(type.getName(), (text, writer) -> writer.write(type, text));
         }
         for (var type : file.getMessageTypes()) {
-            files.add(type.getName(), (text, names) -> names.write(type, text));
+            files.add(type.getName(), (text, writer) -> writer.write(type, text));
         }
         for (var type : file.getServices()) {
-            files.add(type.getName(), (text, names) -> names.write(type, text));
+            files.add(type.getName(), (text, writer) -> writer.write(type, text));
         }
         return files.files;
     }

@@ -8,7 +8,6 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 
@@ -39,11 +38,6 @@ final class Names {
     static String packageOf(FileDescriptor file) {
         var options = file.getOptions();
         return options.hasJavaPackage() ? options.getJavaPackage() : file.getPackage();
-    }
-
-    static boolean isPackage(String name) {
-        return !name.isEmpty()
-                && Arrays.stream(name.split("\\.", -1)).allMatch(SourceVersion::isName);
     }
 
     static boolean isType(String name) {
