@@ -79,17 +79,7 @@ class ChecksTest {
 
     @Test
     void parametersHaveCustomConstraintsToo() throws Exception {
-        var variables = Map.of("isbn", "1");
-        var request =
-                new Request(
-                        "GET",
-                        "",
-                        "copies=10",
-                        variables,
-                        FieldList.of(),
-                        Response.NO_BODY,
-                        "",
-                        "http");
+        var request = request("copies=10", Map.of("isbn", "1"));
         assertThatThrownBy(() -> send(1, request))
                 .hasMessageContaining("isbn must have 13 digits")
                 .hasMessageContaining("copies must be 9 or less");
@@ -219,9 +209,11 @@ class ChecksTest {
     }
 
     private static int get(Routes small, String query) throws Exception {
-        var request =
-                new Request(
-                        "GET", "", query, Map.of(), FieldList.of(), Response.NO_BODY, "", "http");
-        return small.list().getFirst().handler().handle(request).status();
+        return small.list().getFirst().handler().handle(request(query, Map.of())).status();
+    }
+
+    private static Request request(String query, Map<String, String> variables) {
+        return new Request(
+                "GET", "", query, variables, FieldList.of(), Response.NO_BODY, "", "http");
     }
 }

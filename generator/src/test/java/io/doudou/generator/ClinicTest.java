@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,17 +22,12 @@ class ClinicTest {
                     + "\"telephone\":608555}";
 
     @TempDir private Path output;
-    private ServedFixture clinic;
+    @AutoClose private ServedFixture clinic;
 
     @BeforeEach
     void start() throws Exception {
         var compiled = Compiled.good("clinic", output, "-Adoudou.json=tolerant");
         clinic = ServedFixture.of(compiled, "clinic.ClinicService", "clinic.Clinic");
-    }
-
-    @AfterEach
-    void stop() {
-        clinic.close();
     }
 
     private HttpResponse<String> send(String method, String path, String body) throws Exception {

@@ -6,9 +6,7 @@ import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -58,42 +56,29 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
         CompilationTask task(
                 List<Path> sources,
                 List<String> options,
-                DiagnosticListener<JavaFileObject> listener) {
-            try {
-                // The Eclipse compiler would append to the previous class path.
-                files.setLocation(StandardLocation.CLASS_PATH, List.of());
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+                DiagnosticListener<JavaFileObject> listener)
+                throws IOException {
+            // The Eclipse compiler would append to the previous class path.
+            files.setLocation(StandardLocation.CLASS_PATH, List.of());
             var units = files.getJavaFileObjectsFromPaths(sources);
             return compiler.getTask(Writer.nullWriter(), files, listener, options, null, units);
         }
     }
 
     /** Compiles all sources of {@code folder} and the sources generated from them. */
-    static Compilation of(Compiler compiler, Path folder, Path output, List<String> options) {
-        copyLocks(folder, output);
+    static Compilation of(Compiler compiler, Path folder, Path output, String... options)
+            throws IOException {
+        // Builds copy field-number files as resources. The folder is named after its package.
+        for (var lock : files(folder, ProtoFiles.LOCK_SUFFIX)) {
+            var target = Files.createDirectories(output.resolve(folder.getFileName()));
+            Files.copy(lock, target.resolve(lock.getFileName()));
+        }
         return of(compiler, files(folder, ".java"), output, options);
     }
 
-    /**
-     * Copies field-number files as builds copy resources. The folder is named after its package.
-     */
-    private static void copyLocks(Path folder, Path output) {
-        try {
-            for (var lock : files(folder, ProtoFiles.LOCK_SUFFIX)) {
-                var target = output.resolve(folder.getFileName());
-                Files.createDirectories(target);
-                Files.copy(lock, target.resolve(lock.getFileName()));
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    static Compilation of(
-            Compiler compiler, List<Path> sources, Path output, List<String> options) {
-        return of(compiler, sources, output, options, new DoudouProcessor());
+    static Compilation of(Compiler compiler, List<Path> sources, Path output, String... options)
+            throws IOException {
+        return of(compiler, sources, output, List.of(options), new DoudouProcessor());
     }
 
     static Compilation of(
@@ -101,7 +86,8 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
             List<Path> sources,
             Path output,
             List<String> options,
-            Processor processor) {
+            Processor processor)
+            throws IOException {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var arguments = new ArrayList<>(compiler.strict);
         arguments.addAll(List.of("--release", "25", "-d", output.toString()));
@@ -132,42 +118,29 @@ record Compilation(List<Diagnostic<? extends JavaFileObject>> diagnostics, Path 
     }
 
     /** The paths of the generated sources, sorted. */
-    List<Path> generated() {
+    List<Path> generated() throws IOException {
         return files(output, ".java");
     }
 
     /** The compiled classes, in a loader of their own. */
-    ClassLoader load() {
-        return new URLClassLoader(new URL[] {url(output)}, getClass().getClassLoader());
+    ClassLoader load() throws IOException {
+        return new URLClassLoader(new URL[] {output.toUri().toURL()}, getClass().getClassLoader());
     }
 
-    static List<Path> files(Path folder, String ending) {
+    static List<Path> files(Path folder, String ending) throws IOException {
         try (var tree = Files.walk(folder)) {
             return tree.filter(file -> file.toString().endsWith(ending)).sorted().toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
         }
     }
 
     private static String line(Diagnostic<? extends JavaFileObject> diagnostic) {
         var file = diagnostic.getSource() == null ? "" : diagnostic.getSource().getName();
         var message = diagnostic.getMessage(Locale.ENGLISH).strip();
-        return "%s:%d %s"
-                .formatted(
-                        file.substring(file.lastIndexOf('/') + 1),
-                        diagnostic.getLineNumber(),
-                        message);
+        var name = file.substring(file.lastIndexOf('/') + 1);
+        return name + ":" + diagnostic.getLineNumber() + " " + message;
     }
 
     static String classPath(Path output) {
         return System.getProperty("java.class.path") + File.pathSeparator + output;
-    }
-
-    private static URL url(Path folder) {
-        try {
-            return folder.toUri().toURL();
-        } catch (MalformedURLException failure) {
-            throw new IllegalArgumentException(folder.toString(), failure);
-        }
     }
 }

@@ -6,6 +6,7 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.http.Routes;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -15,20 +16,18 @@ import java.util.List;
 record Compiled(ClassLoader loader) {
 
     /** Compiles a folder of {@code good}, which must cause no warning. */
-    static Compiled good(String folder, Path output, String... options) {
+    static Compiled good(String folder, Path output, String... options) throws IOException {
         var source = Path.of("src/test/resources/good", folder);
-        return of(Compilation.of(Compilation.Compiler.JAVAC, source, output, List.of(options)));
+        return of(Compilation.of(Compilation.Compiler.JAVAC, source, output, options));
     }
 
     /** Compiles one source file beside itself; it must cause no warning. */
-    static Compiled file(Path source, String... options) {
+    static Compiled file(Path source, String... options) throws IOException {
         var folder = source.getParent();
-        return of(
-                Compilation.of(
-                        Compilation.Compiler.JAVAC, List.of(source), folder, List.of(options)));
+        return of(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), folder, options));
     }
 
-    private static Compiled of(Compilation compilation) {
+    private static Compiled of(Compilation compilation) throws IOException {
         assertThat(compilation.problems()).isEmpty();
         return new Compiled(compilation.load());
     }

@@ -42,7 +42,7 @@ class EndpointsTest {
                 """
                         + methods
                         + "}\n");
-        var compilation = Compilation.of(Compilation.Compiler.JAVAC, sources, output, List.of());
+        var compilation = Compilation.of(Compilation.Compiler.JAVAC, sources, output);
         assertThat(compilation.problems()).isEmpty();
         var problems = new Problems();
         var read =

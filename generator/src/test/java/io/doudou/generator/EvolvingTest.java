@@ -31,7 +31,7 @@ class EvolvingTest {
     private final Problems problems = new Problems();
 
     @BeforeAll
-    static void compile() {
+    static void compile() throws Exception {
         compiled = Compiled.good("evolving", output);
     }
 

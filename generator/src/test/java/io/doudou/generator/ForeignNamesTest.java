@@ -3,7 +3,7 @@ package io.doudou.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,16 +19,11 @@ class ForeignNamesTest {
     private static final String JSON = "application/json";
 
     @TempDir static Path output;
-    private static ServedFixture store;
+    @AutoClose private static ServedFixture store;
 
     @BeforeAll
     static void start() throws Exception {
         store = ServedFixture.of(Compiled.good("foreign", output), SERVICE, "foreign.Store");
-    }
-
-    @AfterAll
-    static void stop() {
-        store.close();
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.fault.Fault;
 import io.doudou.service.Reply;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,16 +25,11 @@ class GalleryTest {
     private static final String SERVICE = "gallery.GalleryService";
 
     @TempDir static Path output;
-    private static ServedFixture gallery;
+    @AutoClose private static ServedFixture gallery;
 
     @BeforeAll
     static void start() throws Exception {
         gallery = ServedFixture.of(Compiled.good("gallery", output), SERVICE, "gallery.Gallery");
-    }
-
-    @AfterAll
-    static void stop() {
-        gallery.close();
     }
 
     @Test
@@ -56,15 +50,8 @@ class GalleryTest {
     /** Its decompressed size would have no limit. */
     @Test
     void aCompressedFilmIsRefused() throws Exception {
-        var film =
-                gallery.send(
-                        "PUT",
-                        "/v2/films/1",
-                        "film",
-                        "Content-Type",
-                        "video/mp4",
-                        "Content-Encoding",
-                        "gzip");
+        String[] headers = {"Content-Type", "video/mp4", "Content-Encoding", "gzip"};
+        var film = gallery.send("PUT", "/v2/films/1", "film", headers);
         assertThat(film.statusCode()).isEqualTo(415);
         assertThat(film.body()).contains("content-encoding.refused");
     }
@@ -99,13 +86,9 @@ class GalleryTest {
     void aFilmIsReadWhileItArrives() throws Exception {
         var begin = new ByteArrayInputStream(new byte[100_000]);
         var end = new ByteArrayInputStream(new byte[50_000]);
-        var film = new SequenceInputStream(begin, new Awaiting(begun(), end));
+        var begun = gallery.compiled.type("gallery.Gallery").getField("BEGUN").get(null);
+        var film = new SequenceInputStream(begin, new Awaiting((CountDownLatch) begun, end));
         assertThat(gallery.call(SERVICE, "putFilm", 1L, film)).isEqualTo(150_000L);
-    }
-
-    private static CountDownLatch begun() throws Exception {
-        Field served = gallery.compiled.type("gallery.Gallery").getField("BEGUN");
-        return (CountDownLatch) served.get(null);
     }
 
     private static final class Awaiting extends InputStream {

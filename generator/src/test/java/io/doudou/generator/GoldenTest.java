@@ -52,18 +52,15 @@ class GoldenTest {
                 .isEqualTo(fileNames(GOLDEN.resolve(name)));
     }
 
-    private static List<Path> fileNames(Path folder) {
+    private static List<Path> fileNames(Path folder) throws IOException {
         return Compilation.files(folder, ".java").stream().map(Path::getFileName).toList();
     }
 
     private Compilation compile(Compilation.Compiler compiler, Path name) throws IOException {
         var folder = GOOD.resolve(name);
-        var options = folder.resolve("options");
-        return Compilation.of(
-                compiler,
-                folder,
-                output,
-                Files.exists(options) ? Files.readAllLines(options) : List.of());
+        var file = folder.resolve("options");
+        var options = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();
+        return Compilation.of(compiler, folder, output, options.toArray(String[]::new));
     }
 
     private static void update(Compilation compilation, Path name) throws IOException {

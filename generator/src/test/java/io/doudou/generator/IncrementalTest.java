@@ -22,7 +22,6 @@ import java.util.TreeMap;
 
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
-import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.JavaFileObject.Kind;
 import javax.tools.StandardJavaFileManager;
@@ -132,16 +131,11 @@ class IncrementalTest {
         var javac = ToolProvider.getSystemJavaCompiler();
         var arguments =
                 List.of("-d", output.toString(), "-classpath", Compilation.classPath(output));
-        try (var files = new Origins(javac.getStandardFileManager(null, Locale.ENGLISH, UTF_8))) {
-            var units = Arrays.stream(names).map(sources::resolve).toList();
-            var task =
-                    javac.getTask(
-                            Writer.nullWriter(),
-                            files,
-                            null,
-                            arguments,
-                            null,
-                            files.standard.getJavaFileObjectsFromPaths(units));
+        var standard = javac.getStandardFileManager(null, Locale.ENGLISH, UTF_8);
+        try (var files = new Origins(standard)) {
+            var paths = Arrays.stream(names).map(sources::resolve).toList();
+            var units = standard.getJavaFileObjectsFromPaths(paths);
+            var task = javac.getTask(Writer.nullWriter(), files, null, arguments, null, units);
             task.setProcessors(List.of(new DoudouProcessor()));
             assertThat(task.call()).isTrue();
             return files.written;
@@ -160,14 +154,12 @@ class IncrementalTest {
     }
 
     /** Records the originating sources of each generated file, as a build tool does. */
-    private static final class Origins extends ForwardingJavaFileManager<JavaFileManager> {
+    private static final class Origins extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
-        private final StandardJavaFileManager standard;
         private final Map<String, List<String>> written = new HashMap<>();
 
         Origins(StandardJavaFileManager standard) {
             super(standard);
-            this.standard = standard;
         }
 
         @Override
@@ -178,7 +170,7 @@ class IncrementalTest {
                 recordOrigins(
                         className.substring(className.lastIndexOf('.') + 1) + ".java", origins);
             }
-            return standard.getJavaFileForOutputForOriginatingFiles(
+            return fileManager.getJavaFileForOutputForOriginatingFiles(
                     location, className, kind, origins);
         }
 
@@ -187,7 +179,7 @@ class IncrementalTest {
                 Location location, String packageName, String name, FileObject... origins)
                 throws IOException {
             recordOrigins(name, origins);
-            return standard.getFileForOutputForOriginatingFiles(
+            return fileManager.getFileForOutputForOriginatingFiles(
                     location, packageName, name, origins);
         }
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Precompiled interfaces and records from another module behave like those in source form. */
 class LibraryTest {
@@ -24,9 +23,9 @@ class LibraryTest {
     /** Uses javac only: the Eclipse compiler does not report parameter names from class files. */
     @Test
     void annotationsOnLibraryTypesAreKept() throws IOException {
-        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output, List.of("-parameters"));
+        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output, "-parameters");
 
-        var service = Compilation.of(Compiler.JAVAC, FOLDER.resolve("after"), output, List.of());
+        var service = Compilation.of(Compiler.JAVAC, FOLDER.resolve("after"), output);
 
         assertThat(service.problems()).isEmpty();
         assertThat(Files.readString(output.resolve("library/ThingServiceClient.java")))
@@ -40,10 +39,10 @@ class LibraryTest {
 
     @ParameterizedTest
     @EnumSource
-    void namesThatALibraryDidNotKeepAreAProblem(Compiler compiler) {
-        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output, List.of());
+    void namesThatALibraryDidNotKeepAreAProblem(Compiler compiler) throws IOException {
+        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output);
 
-        var service = Compilation.of(compiler, FOLDER.resolve("after"), output, List.of());
+        var service = Compilation.of(compiler, FOLDER.resolve("after"), output);
 
         assertThat(service.errors())
                 .contains(

@@ -31,8 +31,7 @@ class MisplacedAccessRulesTest {
                                 + "@jakarta.annotation.security.RolesAllowed(\"librarian\")\n"
                                 + "public void deleteLoan(long book) {} }");
 
-        var problems =
-                Compilation.of(compiler, List.of(service, loans), folder, List.of()).problems();
+        var problems = Compilation.of(compiler, List.of(service, loans), folder).problems();
 
         assertThat(problems)
                 .anyMatch(

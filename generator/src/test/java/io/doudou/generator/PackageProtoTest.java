@@ -32,28 +32,20 @@ class PackageProtoTest {
     void write() throws IOException {
         source("Person", "public record Person(int id, String name, Role role) {}");
         source("Role", "public enum Role { CLERK, CHIEF }");
-        source("Users", service("Person getOne(int id); void clear(); State getState();"));
-        source("Orders", service("Order getOne(long number, int part); void clear();"));
+        var users = "Person getOne(int id); void clear(); State getState();";
+        service("Users", users + " record State(int users) {}");
+        var orders = "Order getOne(long number, int part); void clear();";
+        service("Orders", orders + " enum State { OPEN, PAID }");
         source("Order", "public record Order(Person buyer, Orders.State state) {}");
-        inner("Users", "record State(int users) {}");
-        inner("Orders", "enum State { OPEN, PAID }");
     }
 
-    private static String service(String members) {
-        return "@io.doudou.service.Service public interface NAME { " + members + " }";
-    }
-
-    private void inner(String name, String type) throws IOException {
-        source(name, text(name).replaceFirst(" }\\s*$", " " + type + " }"));
-    }
-
-    private String text(String name) throws IOException {
-        return Files.readString(folder.resolve(name + ".java")).replaceFirst("package shop;\n", "");
+    private void service(String name, String members) throws IOException {
+        var header = "@io.doudou.service.Service public interface " + name;
+        source(name, header + " { " + members + " }");
     }
 
     private void source(String name, String text) throws IOException {
-        var source = "package shop;\n" + text.replace("NAME", name) + "\n";
-        Files.writeString(folder.resolve(name + ".java"), source);
+        Files.writeString(folder.resolve(name + ".java"), "package shop;\n" + text + "\n");
     }
 
     private ProtoFiles files(Map<String, String> locks) throws IOException {
@@ -261,7 +253,7 @@ class PackageProtoTest {
                 .contains("\"UsersGetOneRequest\"", "\"UsersState\"");
     }
 
-    private static Compilation compile(List<Path> sources, Path output) {
-        return Compilation.of(Compilation.Compiler.JAVAC, sources, output, List.of());
+    private static Compilation compile(List<Path> sources, Path output) throws IOException {
+        return Compilation.of(Compilation.Compiler.JAVAC, sources, output);
     }
 }

@@ -34,7 +34,7 @@ class ProblemTest {
     @ParameterizedTest
     @MethodSource("cases")
     void allProblemsOfOneCompilationAreReportedAtTheirLines(Path name) throws IOException {
-        var compilation = compile(Compilation.Compiler.JAVAC, name);
+        var compilation = Compilation.of(Compilation.Compiler.JAVAC, BAD.resolve(name), output);
         assertThat(String.join("\n", compilation.errors()))
                 .isEqualTo(String.join("\n", expected(name)));
         assertThat(compilation.generated()).isEmpty();
@@ -44,7 +44,7 @@ class ProblemTest {
     @ParameterizedTest
     @MethodSource("cases")
     void theEclipseCompilerReportsTheSame(Path name) throws IOException {
-        var compilation = compile(Compilation.Compiler.ECLIPSE, name);
+        var compilation = Compilation.of(Compilation.Compiler.ECLIPSE, BAD.resolve(name), output);
         assertThat(compilation.errors()).allMatch(line -> line.matches("\\w+.java:[1-9].*"));
         assertThat(messages(compilation.errors())).isEqualTo(messages(expected(name)));
         assertThat(compilation.generated()).isEmpty();
@@ -55,10 +55,6 @@ class ProblemTest {
                 .map(line -> line.replaceFirst("\\S+ (\\w+\\.\\w+: )?", ""))
                 .sorted()
                 .collect(Collectors.joining("\n"));
-    }
-
-    private Compilation compile(Compilation.Compiler compiler, Path name) {
-        return Compilation.of(compiler, BAD.resolve(name), output, List.of());
     }
 
     private static List<String> expected(Path name) throws IOException {

@@ -156,12 +156,12 @@ class ProtoFileTest {
         var lock = output.resolve("desk/Desk.proto.lock");
         Files.writeString(lock, "User.id = 7 int32\n");
         var sources = List.of(folder.resolve("Desk.java"));
-        var good = Compilation.of(Compilation.Compiler.JAVAC, sources, output, List.of());
+        var good = Compilation.of(Compilation.Compiler.JAVAC, sources, output);
         assertThat(good.problems()).isEmpty();
         assertThat(Files.readString(output.resolve("desk/DeskShapes.java"))).contains(".at(7)");
 
         Files.writeString(lock, "User.id = 7 string\n");
-        var bad = Compilation.of(Compilation.Compiler.JAVAC, sources, output, List.of());
+        var bad = Compilation.of(Compilation.Compiler.JAVAC, sources, output);
         assertThat(bad.errors())
                 .singleElement()
                 .asString()

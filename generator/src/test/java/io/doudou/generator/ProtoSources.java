@@ -26,25 +26,18 @@ final class ProtoSources {
 
     private ProtoSources() {}
 
-    static Path folder(String service) {
-        return Path.of("src/test/resources/good", service.substring(0, service.indexOf('.')));
-    }
-
     /** One interface that is alone in its package. */
     record SingleProto(String proto, String lock, List<String> problems) {}
 
     /** The {@code .proto} file of a service, using its field-number file if there is one. */
     static SingleProto file(String service) throws IOException {
-        var lock = lock(service);
+        int dot = service.indexOf('.');
+        var folder = Path.of("src/test/resources/good", service.substring(0, dot));
+        var lock = folder.resolve(service.substring(dot + 1) + ProtoFiles.LOCK_SUFFIX);
         return of(
-                Compilation.files(folder(service), ".java"),
+                Compilation.files(folder, ".java"),
                 service,
                 Files.exists(lock) ? Optional.of(Files.readString(lock)) : Optional.empty());
-    }
-
-    static Path lock(String service) {
-        var name = service.substring(service.indexOf('.') + 1) + ProtoFiles.LOCK_SUFFIX;
-        return folder(service).resolve(name);
     }
 
     static SingleProto of(List<Path> sources, String service, Optional<String> lock)

@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,18 +19,13 @@ class RepliesTest {
     private static final String SERVICE = "replies.BookService";
 
     @TempDir static Path output;
-    private static ServedFixture books;
+    @AutoClose private static ServedFixture books;
 
     @BeforeAll
     static void start() throws Exception {
         books =
                 ServedFixture.below(
                         "/api", Compiled.good("replies", output), SERVICE, "replies.Books");
-    }
-
-    @AfterAll
-    static void stop() {
-        books.close();
     }
 
     private static HttpResponse<String> send(String method, String target, String... headers)

@@ -7,7 +7,6 @@ import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +45,7 @@ class SizeTest {
     private long allocated(int operations) throws Exception {
         var source = output.resolve("LargeService.java");
         Files.writeString(source, source(operations));
-        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        var counted = new CountingProcessor(threads);
+        var counted = new CountingProcessor();
         var target = Files.createDirectories(output.resolve("out" + operations));
         Compilation.of(
                 Compilation.Compiler.JAVAC,
@@ -62,12 +60,8 @@ class SizeTest {
     private static final class CountingProcessor extends AbstractProcessor {
 
         private final DoudouProcessor processor = new DoudouProcessor();
-        private final ThreadMXBean threads;
+        private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         private long bytes;
-
-        CountingProcessor(ThreadMXBean threads) {
-            this.threads = threads;
-        }
 
         @Override
         public void init(ProcessingEnvironment environment) {
@@ -94,7 +88,7 @@ class SizeTest {
         }
     }
 
-    private static String source(int operations) throws IOException {
+    private static String source(int operations) {
         var source =
                 new StringBuilder(
                         """

@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class StylesTest {
                     + "\"periods\":[{\"from\":1,\"to\":2}]}";
 
     @TempDir static Path output;
-    private static ServedFixture styles;
+    @AutoClose private static ServedFixture styles;
 
     @BeforeAll
     static void start() throws Exception {
@@ -34,11 +34,6 @@ class StylesTest {
         styles =
                 ServedFixture.of(
                         compiled, SERVICE, "styles.Styles", "styles.SizeService", "styles.Sizes");
-    }
-
-    @AfterAll
-    static void stop() {
-        styles.close();
     }
 
     @Test
@@ -120,13 +115,8 @@ class StylesTest {
         assertThat(styles.send("POST", "/messages", "to=Ada", "Content-Type", FORM).statusCode())
                 .isEqualTo(415);
         var part = "--x\r\nContent-Disposition: form-data; name=\"to\"\r\n\r\nAda\r\n--x--\r\n";
-        var sent =
-                styles.send(
-                        "POST",
-                        "/messages",
-                        part,
-                        "Content-Type",
-                        "multipart/form-data;boundary=x");
+        var type = "multipart/form-data;boundary=x";
+        var sent = styles.send("POST", "/messages", part, "Content-Type", type);
         assertThat(sent.body()).isEqualTo("\"Ada null\"");
         assertThat(document()).contains("\"multipart/form-data\":{\"schema\"");
     }

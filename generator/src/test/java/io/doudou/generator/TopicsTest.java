@@ -11,11 +11,12 @@ import io.doudou.broker.Terms;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -28,20 +29,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** A call to a generated publisher reaches the method of a listener. */
 class TopicsTest {
 
-    private final Broker broker = Broker.inMemory(Ticker.system(), new Random(1));
+    @AutoClose private final Broker broker = Broker.inMemory(Ticker.system(), new Random(1));
     private final LinkedBlockingQueue<List<Object>> received = new LinkedBlockingQueue<>();
 
     @TempDir private Path output;
     private Compiled compiled;
 
     @BeforeEach
-    void compile() {
+    void compile() throws IOException {
         compiled = Compiled.good("events", output);
-    }
-
-    @AfterEach
-    void close() {
-        broker.close();
     }
 
     @Test
@@ -123,16 +119,12 @@ class TopicsTest {
                 Proxy.newProxyInstance(
                         compiled.loader(),
                         new Class<?>[] {contract},
-                        (self, method, values) -> recordCall(method, values));
+                        (_, method, values) -> received.add(List.of(method.getName(), values[0])));
         var listeners = (Listeners) topics("of", contract).invoke(null, listener);
         for (var each : listeners.queue("billing").list()) {
             assertThat(each.terms().queue()).contains("billing");
             broker.subscribe(each.topic(), each.receiver(), each.terms());
         }
-    }
-
-    private boolean recordCall(Method method, Object[] values) {
-        return received.add(List.of(method.getName(), values[0]));
     }
 
     @SuppressWarnings("unchecked")

@@ -38,7 +38,7 @@ class UncheckedResultsTest {
                         }
                         """);
 
-        var compilation = Compilation.of(compiler, List.of(service), folder, List.of());
+        var compilation = Compilation.of(compiler, List.of(service), folder);
 
         assertThat(compilation.problems())
                 .filteredOn(line -> line.startsWith("LoanService.java"))

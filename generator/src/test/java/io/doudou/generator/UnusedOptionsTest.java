@@ -24,9 +24,9 @@ class UnusedOptionsTest {
         var marked =
                 Files.writeString(folder.resolve("Marked.java"), "@Deprecated class Marked {}");
         for (var sources : List.of(List.of(plain), List.of(plain, marked))) {
-            var options = List.of("-Adoudou.serviceVersion=1.2.3");
+            var option = "-Adoudou.serviceVersion=1.2.3";
 
-            assertThat(Compilation.of(compiler, sources, folder, options).problems()).isEmpty();
+            assertThat(Compilation.of(compiler, sources, folder, option).problems()).isEmpty();
         }
     }
 }

@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
 class VersionsTest {
 
     @TempDir static Path output;
-    private static ServedFixture shelves;
+    @AutoClose private static ServedFixture shelves;
 
     @BeforeAll
     static void start() throws Exception {
@@ -25,11 +25,6 @@ class VersionsTest {
                         "versions.Shelves",
                         "versions.ShelfService2",
                         "versions.Shelves2");
-    }
-
-    @AfterAll
-    static void stop() {
-        shelves.close();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A reference that leads to nothing costs what refers to it, and not the whole document. */
+/** A broken reference drops only the parts that use it, not the whole document. */
 class BrokenReferencesTest {
 
     private static final String DOCUMENT =

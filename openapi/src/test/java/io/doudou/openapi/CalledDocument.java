@@ -66,7 +66,7 @@ final class CalledDocument implements AutoCloseable {
         return sources;
     }
 
-    /** What the server got last. */
+    /** The last request that the server received. */
     String request() {
         return server.request();
     }
@@ -99,7 +99,7 @@ final class CalledDocument implements AutoCloseable {
         return type(type).getConstructors()[0].newInstance(components);
     }
 
-    /** From now on, nothing responds. */
+    /** Stops the server, so that further calls fail. */
     void stopServer() {
         server.close();
     }

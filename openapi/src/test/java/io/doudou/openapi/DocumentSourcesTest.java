@@ -93,7 +93,7 @@ class DocumentSourcesTest {
 
     @Test
     void pathHeaderQueryAndCookieAreSent() throws Exception {
-        call("PetService", "findPet", 7L, "acme", List.of("name", "id"), "s1");
+        document.call("PetService", "findPet", 7L, "acme", List.of("name", "id"), "s1");
         assertThat(document.request())
                 .isEqualTo(
                         "GET /api/v3/pets/7?fields=name&fields=id\n"
@@ -103,7 +103,7 @@ class DocumentSourcesTest {
 
     @Test
     void membersThatTheDocumentDoesNotHaveAreIgnored() throws Exception {
-        var pet = call("PetService", "findPet", 7L, "acme", List.of(), null);
+        var pet = document.call("PetService", "findPet", 7L, "acme", List.of(), null);
         assertThat(pet)
                 .hasToString(
                         "Pet[id=7, name=Rex, status=IN_STOCK, born=null, owner=Person[name=Ada],"
@@ -112,14 +112,14 @@ class DocumentSourcesTest {
 
     @Test
     void aQueryIsNotAFormWhereTheMethodCouldHaveABody() throws Exception {
-        call("PetService", "renamePet", 7L, "Max");
+        document.call("PetService", "renamePet", 7L, "Max");
         assertThat(document.request()).isEqualTo("POST /api/v3/pets/7?new-name=Max");
     }
 
     @Test
     void aRecordIsSentWithTheNamesOfTheDocument() throws Exception {
-        var pet = call("PetService", "findPet", 7L, "acme", List.of(), null);
-        call("PetService", "addPet", pet);
+        var pet = document.call("PetService", "findPet", 7L, "acme", List.of(), null);
+        document.call("PetService", "addPet", pet);
         assertThat(document.request())
                 .isEqualTo(
                         """
@@ -132,7 +132,7 @@ class DocumentSourcesTest {
 
     @Test
     void aFormIsSentAndATextReceived() throws Exception {
-        assertThat(call("OrderService", "order", 7L, true)).isEqualTo("Thank you");
+        assertThat(document.call("OrderService", "order", 7L, true)).isEqualTo("Thank you");
         assertThat(document.request())
                 .isEqualTo(
                         """
@@ -144,7 +144,7 @@ class DocumentSourcesTest {
 
     @Test
     void anOperationWithoutANameIsCalledAfterItsPath() throws Exception {
-        assertThat(call("PetService", "deletePetsPetId", 7L)).isEqualTo(Map.of("dog", 3));
+        assertThat(document.call("PetService", "deletePetsPetId", 7L)).isEqualTo(Map.of("dog", 3));
     }
 
     @Test
@@ -177,9 +177,5 @@ class DocumentSourcesTest {
         assertThat(sources.omissions())
                 .containsExactly(
                         "shop.yaml: paths./orders.head is left out: the verb is not supported");
-    }
-
-    private Object call(String service, String method, Object... arguments) throws Exception {
-        return document.call(service, method, arguments);
     }
 }

@@ -3,6 +3,8 @@ package io.doudou.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.doudou.testkit.LogLines;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,15 +17,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 
 /** Clients log in as the document says it, with secrets that only settings and requests have. */
 class DocumentedLoginsTest {
@@ -33,17 +33,26 @@ class DocumentedLoginsTest {
     @TempDir private Path folder;
 
     private final Map<String, String> responses = new ConcurrentHashMap<>();
-    private final LogLines log = new LogLines();
+    private final Logger root = Logger.getLogger("");
+    private final Level levelBefore = root.getLevel();
+    private final LogLines log = new LogLines("");
 
     @BeforeEach
-    void listen() {
-        log.begin();
+    void logEverything() {
+        root.setLevel(Level.ALL);
     }
 
+    /** Ignores the log of the test's own server, which shows the requests that it receives. */
     @AfterEach
     void noSecretWasLogged() {
-        log.end();
-        assertThat(log.lines).noneMatch(line -> line.contains("s3cret"));
+        log.close();
+        root.setLevel(levelBefore);
+        for (var line : log.records()) {
+            if (!String.valueOf(line.getLoggerName()).startsWith("com.sun.net.httpserver")) {
+                var text = new SimpleFormatter().format(line);
+                assertThat(text + Arrays.toString(line.getParameters())).doesNotContain("s3cret");
+            }
+        }
     }
 
     @ParameterizedTest
@@ -134,47 +143,6 @@ class DocumentedLoginsTest {
                         .replaceAll("TOKEN|KEY|PASSWORD|CLIENT_SECRET", "s3cret")
                         .replaceAll("NAME|CLIENT_ID", "ada");
         return new CalledDocument(
-                document.toUri(),
-                Files.createDirectory(folder.resolve("out")),
-                responses,
-                Map.of("SHOP_LOGIN", login),
-                Set.of());
-    }
-
-    /** Everything that is logged, at each level, but for the requests that the server logs. */
-    private static final class LogLines extends Handler {
-
-        private final List<String> lines = new CopyOnWriteArrayList<>();
-        private final Logger root = Logger.getLogger("");
-        private final Level before = root.getLevel();
-
-        void begin() {
-            root.setLevel(Level.ALL);
-            root.addHandler(this);
-        }
-
-        void end() {
-            root.removeHandler(this);
-            root.setLevel(before);
-        }
-
-        @Override
-        public void publish(LogRecord line) {
-            if (String.valueOf(line.getLoggerName()).startsWith("com.sun.net.httpserver")) {
-                return;
-            }
-            var thrown = new StringWriter();
-            if (line.getThrown() != null) {
-                line.getThrown().printStackTrace(new PrintWriter(thrown, true));
-            }
-            var values = line.getParameters() == null ? List.of() : List.of(line.getParameters());
-            lines.add(line.getMessage() + values + thrown);
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
+                document.toUri(), folder, responses, Map.of("SHOP_LOGIN", login), Set.of());
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/** A server of somebody else: it returns what it is told to, and remembers the last request. */
+/** A stub of a third-party server: it returns given responses and records the last request. */
 final class ForeignServer implements AutoCloseable {
 
     private static final Pattern HEAD = Pattern.compile("(\\d{3}) (\\S+)\n");
@@ -29,8 +29,9 @@ final class ForeignServer implements AutoCloseable {
     /**
      * Starts on a free port.
      *
-     * @param responses JSON or texts by method and path, after a line with status and type where
-     *     these are not usual, or with status and location of a redirect; the map may change
+     * @param responses the bodies by method and path, as JSON or text. A body may begin with a line
+     *     that has the status and the media type, or the status and the location of a redirect. The
+     *     map may change later.
      */
     ForeignServer(Map<String, String> responses) throws IOException {
         this.responses = responses;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What Java cannot say as simply as a document is kept in another way, or named with its place. */
+/** Constructs without a direct Java form are kept in another form, or reported as omissions. */
 class KeptDetailsTest {
 
     private static final String HEADERS =
@@ -46,25 +47,23 @@ class KeptDetailsTest {
 
     @Test
     void requiredMembersMayBeMissingWithGaps() throws Exception {
-        var file = folder.resolve("cars.yaml");
-        Files.writeString(
-                file,
-                """
-                openapi: 3.0.3
-                paths:
-                  /cars:
-                    get:
-                      operationId: car
-                      responses:
-                        "200": {content: {application/json: {schema: {$ref: "#/components/schemas/Car"}}}}
-                components:
-                  schemas:
-                    Car: {required: [id, doors], properties: {id: {type: string}, doors: {type: integer}}}
-                """);
+        var document =
+                written(
+                        """
+                        openapi: 3.0.3
+                        paths:
+                          /cars:
+                            get:
+                              operationId: car
+                              responses:
+                                "200": {content: {application/json: {schema: {$ref: "#/components/schemas/Car"}}}}
+                        components:
+                          schemas:
+                            Car: {required: [id, doors], properties: {id: {type: string}, doors: {type: integer}}}
+                        """);
         var responses = Map.of("GET /cars", "{\"id\":\"a\"}");
         try (var cars =
-                new CalledDocument(
-                        file.toUri(), folder, responses, Map.of(), Set.of(Detail.GAPS))) {
+                new CalledDocument(document, folder, responses, Map.of(), Set.of(Detail.GAPS))) {
             assertThat(cars.call("CarsService", "car")).hasToString("Car[id=a, doors=null]");
         }
     }
@@ -86,7 +85,7 @@ class KeptDetailsTest {
                         """
                                 .formatted(properties));
         var response = Map.of("GET /report", "{\"p1\": 1, \"p300\": 300}");
-        try (var cars = new CalledDocument(document.toUri(), out(), response)) {
+        try (var cars = new CalledDocument(document, folder, response)) {
             assertThat(cars.sources().omissions())
                     .containsExactly(
                             "cars.yaml: components.schemas.Report has 300 properties, more than a"
@@ -99,7 +98,7 @@ class KeptDetailsTest {
 
     @Test
     void headersOfResponsesAreNamedOnce() throws IOException {
-        var sources = DocumentSources.toCall(written(HEADERS).toUri(), "cars");
+        var sources = DocumentSources.toCall(written(HEADERS), "cars");
         assertThat(sources.omissions())
                 .containsExactly(
                         "cars.yaml: paths./cars.get.responses.200.headers.X-Total is not returned"
@@ -110,10 +109,10 @@ class KeptDetailsTest {
 
     @Test
     void methodsReturnHeadersToCallersWhoWantThem() throws Exception {
-        var document = written(HEADERS).toUri();
+        var document = written(HEADERS);
         var responses = Map.of("GET /cars", "[\"a\"]");
         try (var cars =
-                new CalledDocument(document, out(), responses, Map.of(), Set.of(Detail.HEADERS))) {
+                new CalledDocument(document, folder, responses, Map.of(), Set.of(Detail.HEADERS))) {
             assertThat(cars.sources().files().get("CarsService.java"))
                     .contains("    Reply<List<String>> cars();", "    Reply<Void> park();");
             var reply = (Reply<?>) cars.call("CarsService", "cars");
@@ -138,17 +137,13 @@ class KeptDetailsTest {
                                   content: {application/json: {schema: {type: object}}}
                               responses: {"204": {description: None.}}
                         """);
-        assertThat(DocumentSources.toCall(document.toUri(), "cars").omissions())
+        assertThat(DocumentSources.toCall(document, "cars").omissions())
                 .containsExactly(
                         "cars.yaml: paths./cars.get.parameters.0 is a text with JSON, which callers"
                                 + " write themselves");
     }
 
-    private Path out() throws IOException {
-        return Files.createDirectory(folder.resolve("out"));
-    }
-
-    private Path written(String document) throws IOException {
-        return Files.writeString(folder.resolve("cars.yaml"), document);
+    private URI written(String document) throws IOException {
+        return Files.writeString(folder.resolve("cars.yaml"), document).toUri();
     }
 }

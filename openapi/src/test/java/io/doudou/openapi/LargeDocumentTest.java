@@ -2,6 +2,8 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.testkit.JavaLauncher;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** A document as large as those of large companies, in a process of its own with little memory. */
@@ -42,20 +45,11 @@ class LargeDocumentTest {
     }
 
     private static Seconds seconds(Path folder) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var program =
-                new ProcessBuilder(
-                                java,
-                                "-Xmx512m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                LargeDocument.class.getName(),
-                                folder.toString(),
-                                COMPILED_KINDS)
-                        .redirectErrorStream(true)
-                        .start();
+        var command =
+                new ArrayList<>(
+                        JavaLauncher.plainCommand(LargeDocument.class.getName(), "-Xmx512m"));
+        command.addAll(List.of(folder.toString(), COMPILED_KINDS));
+        var program = new ProcessBuilder(command).redirectErrorStream(true).start();
         var printed = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(program.waitFor()).as(printed).isZero();
         var times = TIMES.matcher(printed);

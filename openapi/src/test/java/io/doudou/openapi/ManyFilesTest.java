@@ -12,10 +12,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Documents of clouds have a file for each operation, model and response, and references between
- * all of them.
- */
+/** Cloud providers split a document into one file for each operation, model and response. */
 class ManyFilesTest {
 
     /** As many kinds of resources as make 1,000 files. */

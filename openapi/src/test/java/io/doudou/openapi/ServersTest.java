@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -105,19 +106,15 @@ class ServersTest {
 
     private CalledDocument called(String document, Map<String, String> settings)
             throws IOException {
-        return new CalledDocument(
-                written(document).toUri(),
-                Files.createDirectory(folder.resolve("out")),
-                Map.of(),
-                settings,
-                Set.of());
+        return new CalledDocument(written(document), folder, Map.of(), settings, Set.of());
     }
 
     private DocumentSources sources(String document) throws IOException {
-        return DocumentSources.toCall(written(document).toUri(), "shop");
+        return DocumentSources.toCall(written(document), "shop");
     }
 
-    private Path written(String document) throws IOException {
-        return Files.writeString(folder.resolve("shop.yaml"), "openapi: 3.0.3\n" + document);
+    private URI written(String document) throws IOException {
+        return Files.writeString(folder.resolve("shop.yaml"), "openapi: 3.0.3\n" + document)
+                .toUri();
     }
 }

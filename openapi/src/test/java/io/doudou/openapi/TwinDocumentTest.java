@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.net.URISyntaxException;
 
-/** OpenAPI 3.1 says with JSON Schema what 3.0 says in words of its own. */
+/** The same API in OpenAPI 3.0 and in 3.1, which uses JSON Schema, gives the same sources. */
 class TwinDocumentTest {
 
     @Test

@@ -6,10 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Documents of others have parts that few documents have, and some that make no sense. */
+/** Rare and invalid constructs in third-party documents. */
 class UnusualDocumentTest {
 
     @TempDir private Path folder;
@@ -72,19 +73,16 @@ class UnusualDocumentTest {
 
     @Test
     void aServiceAsksForLoginsWhereItsDocumentDoes() throws IOException {
-        var file = folder.resolve("logins.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
-                openapi: 3.0.3
                 security: [{key: []}]
                 paths:
                   /pets:
                     get: {security: [], responses: {"204": {description: None.}}}
                     delete: {responses: {"204": {description: Gone.}}}
                 components: {securitySchemes: {key: {type: apiKey, in: header, name: X-Key}}}
-                """);
-        var service = DocumentSources.toServe(file.toUri(), "").files().get("PetsService.java");
+                """;
+        var service = served(document).files().get("PetsService.java");
         assertThat(service)
                 .containsOnlyOnce("@PermitAll\n")
                 .containsSubsequence(
@@ -98,11 +96,8 @@ class UnusualDocumentTest {
 
     @Test
     void limitsOfAServiceAreThoseOfItsDocument() throws IOException {
-        var file = folder.resolve("limits.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
-                openapi: 3.0.3
                 paths:
                   /pets:
                     post:
@@ -121,8 +116,8 @@ class UnusualDocumentTest {
                       properties:
                         price: {type: number, multipleOf: 0.01}
                         notes: {type: object, maxProperties: 3, additionalProperties: {type: string}}
-                """);
-        var files = DocumentSources.toServe(file.toUri(), "").files();
+                """;
+        var files = served(document).files();
         assertThat(files.get("PetsService.java"))
                 .contains("@Query @Distinct List<@Clamped Long> ids")
                 .contains("@Query @Clamped @MultipleOf(\"5\") @Nullable Long size");
@@ -134,29 +129,22 @@ class UnusualDocumentTest {
 
     @Test
     void anObjectThatHasNoOtherMembersRefusesThem() throws IOException {
-        var file = folder.resolve("closed.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
-                openapi: 3.0.3
                 paths: {/pets: {post: {requestBody: {content: {application/json: {schema:
                   {$ref: "#/components/schemas/Pet"}}}}, responses: {"204": {description: None.}}}}}
                 components: {schemas: {Pet: {type: object, additionalProperties: false,
                   properties: {name: {type: string}}}}}
-                """);
-        assertThat(DocumentSources.toServe(file.toUri(), "").files().get("Pet.java"))
+                """;
+        assertThat(served(document).files().get("Pet.java"))
                 .contains("@NoOtherMembers\n@OmitNull\npublic record Pet(");
-        assertThat(DocumentSources.toCall(file.toUri(), "").files().get("Pet.java"))
-                .doesNotContain("NoOtherMembers");
+        assertThat(sources(document).files().get("Pet.java")).doesNotContain("NoOtherMembers");
     }
 
     @Test
     void aServiceTakesTheMediaTypesOfItsDocument() throws IOException {
-        var file = folder.resolve("media.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
-                openapi: 3.0.3
                 paths:
                   /pets:
                     post:
@@ -189,8 +177,8 @@ class UnusualDocumentTest {
                         owner: {type: string, xml: {name: Owner}}
                         toys: {type: array, items: {type: string, xml: {name: toy}}}
                         bowls: {type: array, items: {type: string, xml: {name: toy}}}
-                """);
-        var sources = DocumentSources.toServe(file.toUri(), "");
+                """;
+        var sources = served(document);
         assertThat(sources.files().get("PetsService.java"))
                 .contains("@Content({\"application/json\", \"application/xml\"})\n")
                 .contains("@Body(also = {\"text/json\", \"application/xml\"}) Pet pet")
@@ -254,9 +242,7 @@ class UnusualDocumentTest {
 
     @Test
     void qualifiedNamesAreShortenedIfUnambiguous() throws IOException {
-        var file = folder.resolve("pods.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
                 swagger: "2.0"
                 paths:
@@ -268,8 +254,9 @@ class UnusualDocumentTest {
                       other: {$ref: "#/definitions/io.storage.v1.Volume"}
                   io.core.v1.Volume: {properties: {name: {type: string}}}
                   io.storage.v1.Volume: {properties: {size: {type: integer}}}
-                """);
-        assertThat(DocumentSources.toCall(file.toUri(), "").files())
+                """;
+        var pods = Files.writeString(folder.resolve("pods.yaml"), document).toUri();
+        assertThat(DocumentSources.toCall(pods, "").files())
                 .containsOnlyKeys(
                         "PodsService.java",
                         "IoCoreV1Volume.java",
@@ -312,11 +299,8 @@ class UnusualDocumentTest {
 
     @Test
     void readOnlyAndWriteOnlyPropertiesMayBeMissing() throws IOException {
-        var file = folder.resolve("users.yaml");
-        Files.writeString(
-                file,
+        var document =
                 """
-                openapi: 3.0.3
                 paths:
                   /users: {get: {responses: {"200": {content:
                     {application/json: {schema: {$ref: "#/components/schemas/User"}}}}}}}
@@ -328,10 +312,10 @@ class UnusualDocumentTest {
                         id: {type: integer, readOnly: true}
                         password: {type: string, writeOnly: true}
                         active: {type: boolean, enum: [true]}
-                """);
-        assertThat(DocumentSources.toCall(file.toUri(), "").files().get("User.java"))
+                """;
+        assertThat(sources(document).files().get("User.java"))
                 .contains("long id, @Nullable String password, boolean active");
-        assertThat(DocumentSources.toServe(file.toUri(), "").files().get("User.java"))
+        assertThat(served(document).files().get("User.java"))
                 .contains("@Nullable Long id, String password, @Example(\"true\") boolean active");
     }
 
@@ -412,7 +396,7 @@ class UnusualDocumentTest {
         assertThat(parts.omissions()).isEmpty();
         assertThat(parts.files().get("PetsService.java"))
                 .contains("@Multipart\n    void postPets(");
-        var served = DocumentSources.toServe(folder.resolve("unusual.yaml").toUri(), "");
+        var served = served(document.replace("OTHER", "application/pdf"));
         assertThat(served.files().get("PetsService.java")).contains("@Multipart\n");
     }
 
@@ -450,8 +434,15 @@ class UnusualDocumentTest {
     }
 
     private DocumentSources sources(String document) throws IOException {
-        var file = folder.resolve("unusual.yaml");
-        Files.writeString(file, "openapi: 3.0.3\n" + document);
-        return DocumentSources.toCall(file.toUri(), "");
+        return DocumentSources.toCall(written(document), "");
+    }
+
+    private DocumentSources served(String document) throws IOException {
+        return DocumentSources.toServe(written(document), "");
+    }
+
+    private URI written(String document) throws IOException {
+        return Files.writeString(folder.resolve("unusual.yaml"), "openapi: 3.0.3\n" + document)
+                .toUri();
     }
 }

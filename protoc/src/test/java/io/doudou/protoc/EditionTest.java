@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.Edition;
 import com.google.protobuf.DescriptorProtos.FeatureSet;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FeatureSet.FieldPresence;
+import com.google.protobuf.DescriptorProtos.FeatureSet.MessageEncoding;
+import com.google.protobuf.DescriptorProtos.FeatureSet.RepeatedFieldEncoding;
 import com.google.protobuf.compiler.PluginProtos.CodeGeneratorRequest;
 import com.google.protobuf.compiler.PluginProtos.CodeGeneratorResponse;
 
@@ -39,30 +41,19 @@ class EditionTest {
     private CodeGeneratorResponse respond(Edition edition, int field, FeatureSet features)
             throws Exception {
         Files.writeString(folder.resolve("edition.proto"), FILE);
-        var descriptors = Protoc.require().descriptors(folder, folder, List.of("edition.proto"));
+        var descriptors = Protoc.descriptors(folder, folder, List.of("edition.proto"));
         var file = descriptors.getFile(0).toBuilder().setSyntax("editions").setEdition(edition);
         var message = file.getMessageTypeBuilder(0);
         message.getFieldBuilder(field).getOptionsBuilder().setFeatures(features);
-        return respond(file.build());
-    }
-
-    private static CodeGeneratorResponse respond(FileDescriptorProto file) {
-        return Generation.respond(
-                CodeGeneratorRequest.newBuilder()
-                        .addFileToGenerate(file.getName())
-                        .addProtoFile(file)
-                        .build());
-    }
-
-    private static FeatureSet.Builder features() {
-        return FeatureSet.newBuilder();
+        var request = CodeGeneratorRequest.newBuilder().addFileToGenerate(file.getName());
+        return Generation.respond(request.addProtoFile(file).build());
     }
 
     /** The defaults: explicit presence, packed numbers and open enums. */
     @ParameterizedTest
     @EnumSource(names = {"EDITION_2023", "EDITION_2024"})
     void theDefaultsOfAnEditionAreSupported(Edition edition) throws Exception {
-        var response = respond(edition, 0, features().build());
+        var response = respond(edition, 0, FeatureSet.newBuilder().build());
         assertThat(response.getError()).isEmpty();
         assertThat(response.getMaximumEdition()).isGreaterThanOrEqualTo(edition.getNumber());
         assertThat(response.getFile(0).getContent())
@@ -73,7 +64,7 @@ class EditionTest {
 
     @Test
     void aFieldWithImplicitPresenceIsNotOptional() throws Exception {
-        var implicit = features().setFieldPresence(FeatureSet.FieldPresence.IMPLICIT).build();
+        var implicit = FeatureSet.newBuilder().setFieldPresence(FieldPresence.IMPLICIT).build();
         var response = respond(Edition.EDITION_2023, 0, implicit);
         assertThat(response.getFile(0).getContent()).contains("@OnWire(1) int first");
     }
@@ -81,18 +72,19 @@ class EditionTest {
     @Test
     void unsupportedFeaturesAreRejectedWithTheirLine() throws Exception {
         var required =
-                features().setFieldPresence(FeatureSet.FieldPresence.LEGACY_REQUIRED).build();
+                FeatureSet.newBuilder().setFieldPresence(FieldPresence.LEGACY_REQUIRED).build();
         assertThat(respond(Edition.EDITION_2023, 0, required).getError())
                 .isEqualTo("edition.proto:4:3: required is not supported: write optional");
         var expanded =
-                features()
-                        .setRepeatedFieldEncoding(FeatureSet.RepeatedFieldEncoding.EXPANDED)
+                FeatureSet.newBuilder()
+                        .setRepeatedFieldEncoding(RepeatedFieldEncoding.EXPANDED)
                         .build();
         assertThat(respond(Edition.EDITION_2023, 1, expanded).getError())
                 .isEqualTo(
                         "edition.proto:5:3: repeated numbers must be packed: write [packed ="
                                 + " true]");
-        var delimited = features().setMessageEncoding(FeatureSet.MessageEncoding.DELIMITED).build();
+        var delimited =
+                FeatureSet.newBuilder().setMessageEncoding(MessageEncoding.DELIMITED).build();
         assertThat(respond(Edition.EDITION_2023, 2, delimited).getError())
                 .startsWith("edition.proto:6:3: groups are not supported");
     }

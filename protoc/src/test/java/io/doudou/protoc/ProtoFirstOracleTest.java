@@ -44,10 +44,9 @@ class ProtoFirstOracleTest {
 
     @Test
     void recordsHaveTheBytesOfGooglesLibrary() throws Exception {
-        var protoc = Protoc.require();
-        var classes = compiled(protoc);
-        var orders = descriptor(protoc, "shop/v1/orders.proto");
-        var words = descriptor(protoc, "words/v1/words.proto");
+        var classes = Compiled.of(GOOD, output, FILES);
+        var orders = descriptor("shop/v1/orders.proto");
+        var words = descriptor("words/v1/words.proto");
         assertRecordsHaveTheBytes(classes, "shop.v1.Orders", orders, "Order");
         assertRecordsHaveTheBytes(classes, "shop.v1.Orders", orders, "Receipt");
         assertRecordsHaveTheBytes(classes, "words.v1.WordsService", words, "Words");
@@ -72,9 +71,8 @@ class ProtoFirstOracleTest {
     /** Parameters in path and query travel as the fields of the message that they are from. */
     @Test
     void spreadRequestsHaveTheBytesOfGooglesLibrary() throws Exception {
-        var protoc = Protoc.require();
-        var shapes = shapes(compiled(protoc), "shop.v1.ArticlesShapes");
-        var articles = descriptor(protoc, "shop/v1/routes.proto");
+        var shapes = shapes(Compiled.of(GOOD, output, FILES), "shop.v1.ArticlesShapes");
+        var articles = descriptor("shop/v1/routes.proto");
         var random = new Random(SEED);
         for (var procedure : List.of("Find", "Search", "Keep")) {
             var shape = shapes.procedure("Articles." + procedure).orElseThrow().request();
@@ -108,12 +106,8 @@ class ProtoFirstOracleTest {
                 .orElseThrow();
     }
 
-    private FileDescriptor descriptor(Protoc protoc, String file) throws Exception {
-        return Generation.link(protoc.descriptors(GOOD, output, FILES).getFileList()).get(file);
-    }
-
-    private ClassLoader compiled(Protoc protoc) throws Exception {
-        return Compiled.of(protoc, GOOD, output, FILES);
+    private FileDescriptor descriptor(String file) throws Exception {
+        return Generation.link(Protoc.descriptors(GOOD, output, FILES).getFileList()).get(file);
     }
 
     private static ServiceShapes shapes(ClassLoader classes, String name) throws Exception {

@@ -17,22 +17,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Google's compiler, as the tests call it. */
-record Protoc(Path program) {
+final class Protoc {
 
     private static final RequiredTool PROTOC =
             new RequiredTool("protoc", "apt-get install protobuf-compiler libprotobuf-dev");
 
-    static Protoc require() {
-        return new Protoc(PROTOC.require());
-    }
+    private Protoc() {}
 
     /** The exit status and output of a run. */
     record ProtocResult(int status, String text) {}
 
     /** Runs it in a folder, whose files may import those of Google's API beside it. */
-    ProtocResult run(Path folder, List<String> arguments) throws IOException, InterruptedException {
+    static ProtocResult run(Path folder, List<String> arguments)
+            throws IOException, InterruptedException {
         var library = Path.of("src/test/resources/library").toAbsolutePath();
-        var command = new ArrayList<>(List.of(program.toString(), "-I.", "-I" + library));
+        var command = new ArrayList<>(List.of(PROTOC.require().toString(), "-I.", "-I" + library));
         command.addAll(arguments);
         var process =
                 new ProcessBuilder(command)
@@ -44,7 +43,8 @@ record Protoc(Path program) {
     }
 
     /** The descriptors of files and of their imports. */
-    FileDescriptorSet descriptors(Path folder, Path output, List<String> files) throws Exception {
+    static FileDescriptorSet descriptors(Path folder, Path output, List<String> files)
+            throws Exception {
         var set = output.resolve("set.bin");
         var arguments = new ArrayList<>(List.of("--include_imports", "--include_source_info"));
         arguments.add("--descriptor_set_out=" + set.toAbsolutePath());
@@ -56,7 +56,8 @@ record Protoc(Path program) {
     }
 
     /** The plugin's response for these files. */
-    CodeGeneratorResponse respond(Path folder, Path output, List<String> files) throws Exception {
+    static CodeGeneratorResponse respond(Path folder, Path output, List<String> files)
+            throws Exception {
         return Generation.respond(
                 CodeGeneratorRequest.newBuilder()
                         .addAllFileToGenerate(files)

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
@@ -34,9 +35,8 @@ class ReflectionTest {
 
     @Test
     void theExampleIsDescribedAsItsFileSays() throws Exception {
-        var protoc = Protoc.require();
         var files = List.of("parcels/v1/parcels.proto");
-        var classes = Compiled.of(protoc, EXAMPLE, output, files);
+        var classes = Compiled.of(EXAMPLE, output, files);
         var reflected =
                 Reflected.files(
                         classes,
@@ -45,7 +45,7 @@ class ReflectionTest {
                         "google/protobuf/timestamp.proto");
         assertThat(reflected.getFirst().getDependencyList())
                 .containsExactly("google/protobuf/timestamp.proto");
-        var parsed = protoc.descriptors(EXAMPLE, output, files).getFileList();
+        var parsed = Protoc.descriptors(EXAMPLE, output, files).getFileList();
         assertThat(Reflected.lines(reflected))
                 .containsExactlyInAnyOrderElementsOf(Reflected.lines(parsed));
     }
@@ -53,14 +53,13 @@ class ReflectionTest {
     /** Every type, messages and enums within others, a file of another Java package, Empty. */
     @Test
     void twoServicesOfOnePackageAreDescribedAsTheirFilesSay() throws Exception {
-        var protoc = Protoc.require();
         var files = List.of("shop/v1/money.proto", "shop/v1/orders.proto", "shop/v1/routes.proto");
-        var classes = Compiled.of(protoc, GOOD, output, files);
+        var classes = Compiled.of(GOOD, output, files);
         var reflected =
                 Reflected.files(
                         classes, List.of("shop.v1.Orders", "shop.v1.Articles"), "shop.v1.proto");
         var parsed =
-                protoc.descriptors(GOOD, output, files).getFileList().stream()
+                Protoc.descriptors(GOOD, output, files).getFileList().stream()
                         .filter(file -> file.getPackage().equals("shop.v1"))
                         .toList();
         var lines = Reflected.lines(reflected);
@@ -74,7 +73,6 @@ class ReflectionTest {
     /** Some names and numbers come only from the field-number files. */
     @Test
     void interfacesThatShareRecordsAreDescribedAsTheWrittenFilesSay() throws Exception {
-        var protoc = Protoc.require();
         var sources = Files.createDirectories(output.resolve("sources/desk"));
         write(sources, "Person", "public record Person(String name, Role role) {}");
         write(sources, "Role", "public enum Role { CLERK, CHIEF }");
@@ -92,7 +90,7 @@ class ReflectionTest {
         var files = Protoc.files(folder.getParent());
         assertThat(files)
                 .containsExactly("desk/Desks.proto", "desk/Users.proto", "desk/messages.proto");
-        var parsed = protoc.descriptors(folder.getParent(), output, files).getFileList();
+        var parsed = Protoc.descriptors(folder.getParent(), output, files).getFileList();
         assertThat(Reflected.lines(reflected))
                 .containsExactlyInAnyOrderElementsOf(Reflected.lines(parsed))
                 .contains(".desk.UsersGetOneRequest is a message")
@@ -120,9 +118,7 @@ class ReflectionTest {
             task.analyze();
             var elements = task.getElements();
             var types =
-                    List.of(
-                            elements.getTypeElement("desk.Users"),
-                            elements.getTypeElement("desk.Desks"));
+                    Stream.of("desk.Users", "desk.Desks").map(elements::getTypeElement).toList();
             var made =
                     ProtoFiles.of(
                             elements,

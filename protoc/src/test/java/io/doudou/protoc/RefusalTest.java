@@ -31,7 +31,7 @@ class RefusalTest {
     @ParameterizedTest
     @MethodSource("files")
     void everyUnsupportedConstructIsReportedWithItsLine(String file) throws Exception {
-        var response = Protoc.require().respond(BAD, output, List.of(file));
+        var response = Protoc.respond(BAD, output, List.of(file));
         var expected = BAD.resolve(file.replace(".proto", ".txt"));
         if (UPDATE) {
             Files.writeString(expected, response.getError() + "\n");
@@ -48,7 +48,7 @@ class RefusalTest {
                         "--plugin=protoc-gen-doudou=" + plugin.toAbsolutePath(),
                         "--doudou_out=" + output.toAbsolutePath(),
                         "proto2.proto");
-        var result = Protoc.require().run(BAD, arguments);
+        var result = Protoc.run(BAD, arguments);
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.text()).contains(Files.readString(BAD.resolve("proto2.txt")).strip());
         try (var files = Files.list(output)) {

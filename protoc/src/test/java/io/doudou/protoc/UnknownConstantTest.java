@@ -56,7 +56,7 @@ class UnknownConstantTest {
     @TempDir private Path output;
 
     private ClassLoader older() throws Exception {
-        return Compiled.of(Protoc.require(), GOOD, output, FILES);
+        return Compiled.of(GOOD, output, FILES);
     }
 
     private static Application caller(Application server) {

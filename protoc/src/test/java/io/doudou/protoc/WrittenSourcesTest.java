@@ -8,7 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -26,7 +25,7 @@ class WrittenSourcesTest {
 
     @Test
     void sourcesMatchTheGoldenFiles() throws Exception {
-        var response = Protoc.require().respond(GOOD, output, files());
+        var response = Protoc.respond(GOOD, output, Protoc.files(GOOD));
         assertThat(response.getError()).isEmpty();
         var written = new TreeMap<String, String>();
         response.getFileList().forEach(file -> written.put(file.getName(), file.getContent()));
@@ -34,10 +33,6 @@ class WrittenSourcesTest {
             update(written);
         }
         assertThat(written).isEqualTo(golden());
-    }
-
-    private static List<String> files() throws IOException {
-        return Protoc.files(GOOD);
     }
 
     private static void update(TreeMap<String, String> written) throws IOException {

@@ -17,23 +17,14 @@ class CasesTest {
         "user_name, user_name, userName, UserName",
         "OAuth2Token, o_auth_2_token, oAuth2Token, OAuth2Token",
         "UserName2Fa, user_name_2_fa, userName2Fa, UserName2Fa",
-    })
-    void namesChangeTheirCaseAsTheOriginalDoesIt(
-            String name, String snake, String lowerCamel, String camel) {
-        assertThat(Cases.toSnake(name)).isEqualTo(snake);
-        assertThat(Cases.toLowerCamel(name)).isEqualTo(lowerCamel);
-        assertThat(Cases.toCamel(name)).isEqualTo(camel);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
+        // Blanks, dashes and dots separate words.
         "' user name ', user_name, userName, UserName",
         "user-name, user_name, userName, UserName",
         "user.name, user.name, userName, UserName",
         "a1b, a_1_b, a1B, A1B",
         "'', '', '', ''",
     })
-    void blanksDashesAndDotsSeparateWords(
+    void namesChangeTheirCaseAsTheOriginalDoesIt(
             String name, String snake, String lowerCamel, String camel) {
         assertThat(Cases.toSnake(name)).isEqualTo(snake);
         assertThat(Cases.toLowerCamel(name)).isEqualTo(lowerCamel);
