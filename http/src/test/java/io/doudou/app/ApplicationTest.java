@@ -65,9 +65,8 @@ class ApplicationTest {
         CALLERS.put(Place.ELSEWHERE, OPENED.add(caller(server.address())));
         CALLERS.put(Place.CALLED, OPENED.add(caller(server.address().replace("http:", "mucp:"))));
         var backbone = OPENED.add(Backbone.inMemory());
-        OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
-        CALLERS.put(
-                Place.CARRIED, OPENED.add(Application.with(Local.settings(Map.of()), backbone)));
+        OPENED.add(Local.application(backbone)).serve(routes()).start();
+        CALLERS.put(Place.CARRIED, OPENED.add(Local.application(backbone)));
     }
 
     private static Application caller(String nodes) {
@@ -167,8 +166,7 @@ class ApplicationTest {
 
     @Test
     void anAddressThatIsSetWinsOverTheServiceInTheSameProcess() {
-        var settings = Local.settings(Map.of("ECHOSVC", server.address()));
-        try (var both = Application.with(settings).serve(routes()).start()) {
+        try (var both = caller(server.address()).serve(routes()).start()) {
             assertThat(both.client("echosvc").json(getEcho("x"), TEXT))
                     .isEqualTo("x from 127.0.0.1");
         }
@@ -261,9 +259,8 @@ class ApplicationTest {
     @Test
     void anApplicationOnABackboneOpensNoPortAndIsGoneWhenItStops() {
         try (var shared = Backbone.inMemory();
-                var caller = Application.with(Local.settings(Map.of()), shared)) {
-            try (var service =
-                    Application.with(Local.settings(Map.of()), shared).serve(routes()).start()) {
+                var caller = Local.application(shared)) {
+            try (var service = Local.application(shared).serve(routes()).start()) {
                 assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).startsWith("x");
                 assertThat(service.address()).endsWith(":0");
             }
@@ -340,12 +337,7 @@ class ApplicationTest {
     @Test
     void onlyIdempotentCallsAreRetriedAfterALostResponse() throws IOException {
         var requests = new AtomicInteger();
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    line.request();
-                                    requests.incrementAndGet();
-                                });
+        try (var node = respondingOnce("", requests);
                 var caller = caller(node.address())) {
             var client = caller.client("echosvc");
             assertThatThrownBy(() -> client.none(Call.of("Pay", "POST", "/pay")))
@@ -360,34 +352,39 @@ class ApplicationTest {
     @Test
     void aBusyNodeIsRetriedAndAPartialResponseIsNot() throws IOException {
         var requests = new AtomicInteger();
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    while (line.request() != null) {
-                                        line.send(
-                                                requests.incrementAndGet() == 1
-                                                        ? RawNode.response("503 Busy", "a/b", "")
-                                                        : RawNode.ok("\"done\""));
-                                    }
-                                });
+        var busy = RawNode.response("503 Busy", "a/b", "");
+        RawNode.NodeScript busyAtFirst =
+                connection -> {
+                    while (connection.request() != null) {
+                        connection.send(
+                                requests.incrementAndGet() == 1 ? busy : RawNode.ok("\"done\""));
+                    }
+                };
+        try (var node = new RawNode(busyAtFirst);
                 var caller = caller(node.address())) {
             assertThat(caller.client("echosvc").json(getEcho("x"), TEXT)).isEqualTo("done");
             assertThat(requests.get()).isEqualTo(2);
         }
         requests.set(0);
         try (var node =
-                        new RawNode(
-                                line -> {
-                                    line.request();
-                                    requests.incrementAndGet();
-                                    line.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n\"ha");
-                                });
+                        respondingOnce(
+                                "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n\"ha", requests);
                 var caller = caller(node.address())) {
             assertThatThrownBy(() -> caller.client("echosvc").json(getEcho("x"), TEXT))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContaining("in the middle of the response, after 3 bytes");
             assertThat(requests.get()).isEqualTo(1);
         }
+    }
+
+    /** A node that counts a request, sends these bytes, and closes the connection. */
+    private static RawNode respondingOnce(String bytes, AtomicInteger requests) throws IOException {
+        return new RawNode(
+                connection -> {
+                    connection.request();
+                    requests.incrementAndGet();
+                    connection.send(bytes);
+                });
     }
 
     @Test

@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 /** The bytes of go-micro's calls over HTTP, as its programs send them. */
 class CallsByGoMicroTest {
 
+    private static final String JSON_RPC = "application/json-rpc";
+
     @AutoClose private static Application service;
     @AutoClose private static HttpClient client;
 
@@ -149,23 +151,16 @@ class CallsByGoMicroTest {
 
     @Test
     void aCallIsAPostWithTheEndpointInAHeader() throws Exception {
-        var response =
-                post(
-                        "{\"name\":\"John\"}\n",
-                        "Content-Type",
-                        "application/json",
-                        "Accept",
-                        "application/json",
-                        "Micro-Endpoint",
-                        "Greeter.Hello",
-                        "Micro-Id",
-                        "0",
-                        "Micro-Method",
-                        "Greeter.Hello",
-                        "Micro-Service",
-                        "greeter",
-                        "Timeout",
-                        "5000000000");
+        String[] headers = {
+            "Content-Type", "application/json",
+            "Accept", "application/json",
+            "Micro-Endpoint", "Greeter.Hello",
+            "Micro-Id", "0",
+            "Micro-Method", "Greeter.Hello",
+            "Micro-Service", "greeter",
+            "Timeout", "5000000000"
+        };
+        var response = post("{\"name\":\"John\"}\n", headers);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).isEqualTo("\"Hello John\"");
         assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
@@ -257,16 +252,12 @@ class CallsByGoMicroTest {
 
     @Test
     void headersBecomeMetadataExceptTheTimeout() throws Exception {
-        var response =
-                call(
-                        "Greeter.GetMeta",
-                        "{}",
-                        "Micro-From-Service",
-                        "script",
-                        "Timeout",
-                        "5000000000",
-                        "X-User-Id",
-                        "john, b=1");
+        String[] headers = {
+            "Micro-From-Service", "script",
+            "Timeout", "5000000000",
+            "X-User-Id", "john, b=1"
+        };
+        var response = call("Greeter.GetMeta", "{}", headers);
         assertThat(response.body()).isEqualTo("\"{x-user-id=john, b=1} true\"");
     }
 
@@ -275,32 +266,24 @@ class CallsByGoMicroTest {
         var request = "{\"method\":\"Greeter.Hello\",\"params\":[{\"name\":\"John\"}],\"id\":0}\n";
         var old = post(request, "Content-Type", "application/json");
         assertThat(old.body()).isEqualTo("{\"id\":0,\"result\":\"Hello John\",\"error\":null}\n");
+        var withTextId = request.replace("\"id\":0", "\"id\":\"7\"");
         var downgraded =
-                post(
-                        request.replace("\"id\":0", "\"id\":\"7\""),
-                        "Content-Type",
-                        "application/json-rpc",
-                        "Micro-Endpoint",
-                        "Greeter.Hello");
+                post(withTextId, "Content-Type", JSON_RPC, "Micro-Endpoint", "Greeter.Hello");
         assertThat(downgraded.body())
                 .isEqualTo("{\"id\":\"7\",\"result\":\"Hello John\",\"error\":null}\n");
-        assertThat(downgraded.headers().firstValue("Content-Type"))
-                .hasValue("application/json-rpc");
+        assertThat(downgraded.headers().firstValue("Content-Type")).hasValue(JSON_RPC);
     }
 
     @Test
     void anErrorInTheEnvelopeIsAText() throws Exception {
-        var refused =
-                post(
-                        "{\"method\":\"Greeter.GetRefusal\",\"params\":[{}],\"id\":3}",
-                        "Content-Type",
-                        "application/json-rpc");
+        var request = "{\"method\":\"Greeter.GetRefusal\",\"params\":[{}],\"id\":3}";
+        var refused = post(request, "Content-Type", JSON_RPC);
         assertThat(refused.body())
                 .isEqualTo(
                         "{\"id\":3,\"result\":{},\"error\":\"{\\\"id\\\":\\\"greeter\\\","
                                 + "\\\"code\\\":403,\\\"detail\\\":\\\"not \\\\u003cyou\\\\u003e"
                                 + " \\\\u0026 ü\\\",\\\"status\\\":\\\"Forbidden\\\"}\"}\n");
-        var broken = post("{\"method\":", "Content-Type", "application/json-rpc");
+        var broken = post("{\"method\":", "Content-Type", JSON_RPC);
         assertThat(broken.body()).startsWith("{\"id\":null,\"result\":{},\"error\":\"rpc: ");
     }
 

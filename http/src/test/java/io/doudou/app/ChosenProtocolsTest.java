@@ -84,12 +84,8 @@ class ChosenProtocolsTest {
 
     private static boolean isGrpc(int port) throws IOException {
         try (var client = new RawHttp2(port)) {
-            client.post(
-                    1,
-                    RawHttp2.END_STREAM,
-                    "/greeter.Greeter/Hello",
-                    "content-type",
-                    "application/grpc");
+            var path = "/greeter.Greeter/Hello";
+            client.post(1, RawHttp2.END_STREAM, path, "content-type", "application/grpc");
             return client.next(RawHttp2.HEADERS).text().contains("grpc-status");
         }
     }

@@ -16,11 +16,9 @@ import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.http.Call;
-import io.doudou.http.Input;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
-import io.doudou.http.ServiceClient;
 import io.doudou.http.client.RawNode;
 import io.doudou.stream.Source;
 
@@ -45,7 +43,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.stream.IntStream;
 
 /** Calls in other encodings than JSON, byte for byte. */
 @Timeout(60)
@@ -56,6 +53,9 @@ class EncodedCallsTest {
 
     /** The head of an envelope that names {@code Greeter.Hello} with the sequence 0. */
     private static final String HELLO = "0a0d477265657465722e48656c6c6f 110000000000000000";
+
+    private static final String HELLO_NAME =
+            HexFormat.of().formatHex("Greeter.Hello".getBytes(StandardCharsets.UTF_8));
 
     private static final JsonCodec<byte[]> BYTES =
             JsonCodec.of(
@@ -95,10 +95,10 @@ class EncodedCallsTest {
                 .shaped(() -> SHAPES)
                 .route(Procedures.unary("Greeter.Hello", EncodedCallsTest::hello))
                 .route(Procedures.unary("Greeter.Turn", EncodedCallsTest::reverse))
-                .route(Procedures.serverStream("Greeter.Count", EncodedCallsTest::count))
-                .route(Procedures.clientStream("Greeter.Sum", EncodedCallsTest::sum))
+                .route(Procedures.serverStream("Greeter.Count", Streams::count))
+                .route(Procedures.clientStream("Greeter.Sum", Streams::sum))
                 .route(Procedures.unary("Greeter.Secret", EncodedCallsTest::hello))
-                .route(Procedures.clientStream("Greeter.Secrets", EncodedCallsTest::sum));
+                .route(Procedures.clientStream("Greeter.Secrets", Streams::sum));
     }
 
     private static Response hello(Request request) {
@@ -113,20 +113,6 @@ class EncodedCallsTest {
     private static Response reverse(Request request) {
         var body = Procedures.body(request, "bytes", BYTES);
         return Response.json(BYTES, new StringBuilder(text(body)).reverse().toString().getBytes());
-    }
-
-    private static Response count(Request request) {
-        var to = Procedures.body(request, "to", INT);
-        return Response.items(
-                request, INT, Source.of(IntStream.rangeClosed(1, to).boxed().toList()));
-    }
-
-    private static Response sum(Request request) {
-        var sum = 0;
-        for (var number : Input.of(request).items("numbers", INT)) {
-            sum += number;
-        }
-        return Response.json(INT, sum);
     }
 
     private static String text(byte[] bytes) {
@@ -238,10 +224,7 @@ class EncodedCallsTest {
     @Test
     void aCallInAnEnvelopeOfMessagePackRpcIsAnsweredInOne() throws Exception {
         var type = "application/msgpack";
-        var begin =
-                "9400a137ad"
-                        + HexFormat.of()
-                                .formatHex("Greeter.Hello".getBytes(StandardCharsets.US_ASCII));
+        var begin = "9400a137ad" + HELLO_NAME;
         var response = call("Greeter.Hello", type, hex(begin + "9181a46e616d65a44a6f686e"));
         assertThat(error(response)).isEmpty();
         assertThat(response.body())
@@ -350,10 +333,6 @@ class EncodedCallsTest {
 
     // Clients.
 
-    private static ServiceClient clientIn(Application caller) {
-        return caller.client("greeter");
-    }
-
     private static Application caller(String codec) {
         return caller(service.address(), codec);
     }
@@ -372,9 +351,9 @@ class EncodedCallsTest {
     @ValueSource(strings = {"json", "protobuf", "msgpack"})
     void aClientCallsInTheEncodingOfItsSettings(String codec) {
         try (var caller = caller(codec)) {
-            assertThat(clientIn(caller).json(hello("Jürgen"), TEXTS))
+            assertThat(caller.client("greeter").json(hello("Jürgen"), TEXTS))
                     .isEqualTo(Map.of("greeting", "Hello Jürgen"));
-            assertThatThrownBy(() -> clientIn(caller).json(hello("nobody"), TEXTS))
+            assertThatThrownBy(() -> caller.client("greeter").json(hello("nobody"), TEXTS))
                     .isEqualTo(new Fault(404, "greeter.unknown", "boom"));
         }
     }
@@ -383,14 +362,9 @@ class EncodedCallsTest {
     @ParameterizedTest
     @CsvSource({"mucp, json", "mucp, protobuf", "http, json", "grpc, protobuf"})
     void anEncodingFailureReleasesTheConnection(String protocol, String codec) {
+        var address = service.address().replace("http:", protocol + ":");
         var settings =
-                Map.of(
-                        "GREETER",
-                        service.address().replace("http:", protocol + ":"),
-                        "GDD_RPC_CODEC",
-                        codec,
-                        "GDD_CLIENT_CONNECTIONS",
-                        "1");
+                Map.of("GREETER", address, "GDD_RPC_CODEC", codec, "GDD_CLIENT_CONNECTIONS", "1");
         JsonCodec<String> broken =
                 JsonCodec.of(
                         JsonReader::string,
@@ -399,10 +373,10 @@ class EncodedCallsTest {
                         });
         var call = Procedures.call("Greeter.Hello", SHAPES).body("request", broken, "no form");
         try (var caller = Local.application(settings)) {
-            assertThatThrownBy(() -> clientIn(caller).json(call, TEXTS))
+            assertThatThrownBy(() -> caller.client("greeter").json(call, TEXTS))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("no form");
-            assertThat(clientIn(caller).json(hello("John"), TEXTS)).containsKey("greeting");
+            assertThat(caller.client("greeter").json(hello("John"), TEXTS)).containsKey("greeting");
         }
     }
 
@@ -414,12 +388,12 @@ class EncodedCallsTest {
                 Procedures.call("Greeter.Sum", SHAPES)
                         .items("numbers", INT, Source.of(List.of(0, 10, 13, 300)));
         try (var caller = caller(codec);
-                var numbers = clientIn(caller).items(counting, INT)) {
+                var numbers = caller.client("greeter").items(counting, INT)) {
             for (int i = 1; i <= 300; i++) {
                 assertThat(numbers.next()).isEqualTo(i);
             }
             assertThat(numbers.next()).isNull();
-            assertThat(clientIn(caller).json(summing, INT)).isEqualTo(323);
+            assertThat(caller.client("greeter").json(summing, INT)).isEqualTo(323);
         }
     }
 
@@ -428,33 +402,28 @@ class EncodedCallsTest {
         var reversing =
                 Procedures.call("Greeter.Turn", SHAPES).body("bytes", BYTES, new byte[] {'x', 'y'});
         try (var caller = caller("bytes")) {
-            assertThat(clientIn(caller).json(reversing, BYTES)).isEqualTo(new byte[] {'y', 'x'});
+            assertThat(caller.client("greeter").json(reversing, BYTES))
+                    .isEqualTo(new byte[] {'y', 'x'});
         }
     }
 
     @Test
     void aClientCallsInTheEnvelopeOfMessagePackRpc() throws Exception {
         var requests = new ArrayBlockingQueue<byte[]>(1);
-        var begin = hex("9401a130c0");
-        var message = hex("81a86772656574696e67a24869");
-        try (var node =
-                        new RawNode(
-                                line -> {
-                                    requests.add(line.request().body());
-                                    line.send(
-                                            "HTTP/1.1 200 OK\r\nContent-Type:"
-                                                    + " application/msgpackrpc\r\nContent-Length: "
-                                                    + (begin.length + message.length)
-                                                    + "\r\n\r\n");
-                                    line.send(begin);
-                                    line.send(message);
-                                });
+        var body = hex("9401a130c0 81a86772656574696e67a24869");
+        var head = "HTTP/1.1 200 OK\r\nContent-Type: application/msgpackrpc\r\nContent-Length: ";
+        RawNode.NodeScript script =
+                connection -> {
+                    requests.add(connection.request().body());
+                    connection.send(head + body.length + "\r\n\r\n");
+                    connection.send(body);
+                };
+        try (var node = new RawNode(script);
                 var caller = caller(node.address(), "msgpackrpc")) {
-            assertThat(clientIn(caller).json(hello("John"), TEXTS))
+            assertThat(caller.client("greeter").json(hello("John"), TEXTS))
                     .isEqualTo(Map.of("greeting", "Hi"));
-            var name = HexFormat.of().formatHex("Greeter.Hello".getBytes(StandardCharsets.UTF_8));
             assertThat(requests.take())
-                    .isEqualTo(hex("9400a130db0000000d" + name + "9181a46e616d65a44a6f686e"));
+                    .isEqualTo(hex("9400a130db0000000d" + HELLO_NAME + "9181a46e616d65a44a6f686e"));
         }
     }
 
@@ -472,16 +441,16 @@ class EncodedCallsTest {
                                     line.send(list);
                                 });
                 var caller = caller(node.address(), "msgpack")) {
-            assertThat((List<?>) clientIn(caller).json(listing, any)).hasSize(4);
+            assertThat((List<?>) caller.client("greeter").json(listing, any)).hasSize(4);
         }
     }
 
     @Test
     void aClientAndAServiceUnderstandEachOtherInMessagePackRpc() {
         try (var caller = caller("msgpackrpc")) {
-            assertThat(clientIn(caller).json(hello("Jürgen"), TEXTS))
+            assertThat(caller.client("greeter").json(hello("Jürgen"), TEXTS))
                     .isEqualTo(Map.of("greeting", "Hello Jürgen"));
-            assertThatThrownBy(() -> clientIn(caller).json(hello("nobody"), TEXTS))
+            assertThatThrownBy(() -> caller.client("greeter").json(hello("nobody"), TEXTS))
                     .isEqualTo(new Fault(404, "http.404", "boom").with("id", "greeter"));
         }
     }
@@ -490,14 +459,10 @@ class EncodedCallsTest {
     @Test
     void anUnsupportedEncodingFailsWithTheTextOfTheNode() throws Exception {
         var text = "unsupported Content-Type: application/msgpack";
-        var response =
-                "HTTP/1.1 200 OK\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: "
-                        + text.length()
-                        + "\r\n\r\n"
-                        + text;
+        var response = RawNode.response("200 OK", "text/plain; charset=utf-8", text);
         try (var node = RawNode.respondingOnce(response);
                 var caller = caller(node.address(), "msgpack")) {
-            assertThatThrownBy(() -> clientIn(caller).json(hello("John"), TEXTS))
+            assertThatThrownBy(() -> caller.client("greeter").json(hello("John"), TEXTS))
                     .isInstanceOf(Malformed.class)
                     .hasMessageContaining(text);
         }

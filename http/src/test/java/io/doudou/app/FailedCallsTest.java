@@ -3,6 +3,7 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.Call;
+import io.doudou.http.Handler;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -30,15 +31,12 @@ class FailedCallsTest {
                 var application = Local.application(settings(stock));
                 var caller = HttpClient.newHttpClient()) {
             var client = application.client("stocksvc");
-            var route =
-                    Route.of(
-                            "Buy",
-                            "GET",
-                            "/buy",
-                            request -> {
-                                client.none(Call.of("GetStock", "GET", "/stock"));
-                                return Response.noContent();
-                            });
+            Handler buy =
+                    _ -> {
+                        client.none(Call.of("GetStock", "GET", "/stock"));
+                        return Response.noContent();
+                    };
+            var route = Route.of("Buy", "GET", "/buy", buy);
             application.serve(Routes.of("shopsvc", FailedCallsTest.class).route(route));
             application.start();
             var request = HttpRequest.newBuilder(URI.create(application.address() + "/buy"));

@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +64,10 @@ class ForwardProxyTest {
         return caller.client("outsidesvc").json(Call.of("GetName", "GET", "/name"), TEXT);
     }
 
+    private static Application caller(String address, RawNode proxy) {
+        return caller(address, Map.of("GDD_CLIENT_PROXY", proxy(proxy)));
+    }
+
     private static String proxy(RawNode node) {
         return node.address().replace("http://", "http://ada:s3cret@");
     }
@@ -72,10 +75,7 @@ class ForwardProxyTest {
     @Test
     void aPlainCallSendsAnAbsoluteUrlToTheProxy() throws Exception {
         try (var proxy = respondingProxy();
-                var caller =
-                        caller(
-                                "http://" + OUTSIDE + "/api",
-                                Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
+                var caller = caller("http://" + OUTSIDE + "/api", proxy)) {
             assertThat(name(caller)).isEqualTo("by proxy");
             var request = received.take();
             assertThat(request.requestLine())
@@ -88,8 +88,7 @@ class ForwardProxyTest {
     @Test
     void noPlainCallIsLostWhenTheProxyClosesAfterEachResponseWithoutSayingSo() throws Exception {
         try (var proxy = RawNode.respondingOnce(RawNode.ok("\"by proxy\""));
-                var caller =
-                        caller("http://" + OUTSIDE, Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
+                var caller = caller("http://" + OUTSIDE, proxy)) {
             var client = caller.client("outsidesvc");
             for (int i = 1; i <= CALLS; i++) {
                 assertThat(client.json(Call.of("PostName", "POST", "/name"), TEXT))
@@ -122,7 +121,7 @@ class ForwardProxyTest {
     void hostsOfTheOwnNetworkAreCalledDirectly() throws Exception {
         try (var proxy = respondingProxy();
                 var node = RawNode.responding(RawNode.ok("\"direct\""));
-                var caller = caller(node.address(), Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
+                var caller = caller(node.address(), proxy)) {
             assertThat(name(caller)).isEqualTo("direct");
         }
     }
@@ -136,21 +135,13 @@ class ForwardProxyTest {
         var routes = Routes.of("outsidesvc", ForwardProxyTest.class).route(route);
         try (var server = Local.application(keys.serverEnvironment()).serve(routes).start();
                 var proxy = tunnelling(URI.create(server.address()).getPort());
-                var caller =
-                        caller(
-                                "https://" + OUTSIDE,
-                                Map.of(
-                                        "GDD_CLIENT_PROXY",
-                                        proxy(proxy),
-                                        "GDD_CLIENT_TRUST",
-                                        certificate))) {
+                var caller = caller("https://" + OUTSIDE, proxied(proxy, certificate))) {
             assertThat(name(caller)).isEqualTo("secret");
             assertThat(received.take().headerLines())
-                    .isEqualTo(
-                            List.of(
-                                    "CONNECT outside.example:443 HTTP/1.1",
-                                    "Host: outside.example:443",
-                                    "Proxy-Authorization: Basic YWRhOnMzY3JldA=="));
+                    .containsExactly(
+                            "CONNECT outside.example:443 HTTP/1.1",
+                            "Host: outside.example:443",
+                            "Proxy-Authorization: Basic YWRhOnMzY3JldA==");
         }
     }
 
@@ -210,15 +201,15 @@ class ForwardProxyTest {
         return Response.items(request, TEXT, Source.of(List.of("Ada", "Grace")));
     }
 
+    private static Map<String, String> proxied(RawNode proxy, String trusted) {
+        return Map.of("GDD_CLIENT_PROXY", proxy(proxy), "GDD_CLIENT_TRUST", trusted);
+    }
+
     /** Settings that use the proxy even for loopback addresses. */
     private static Map<String, String> alwaysProxied(RawNode proxy, String trusted) {
-        return Map.of(
-                "GDD_CLIENT_PROXY",
-                proxy(proxy),
-                "GDD_CLIENT_PROXY_EXCEPT",
-                "none.example",
-                "GDD_CLIENT_TRUST",
-                trusted);
+        var settings = new HashMap<>(proxied(proxy, trusted));
+        settings.put("GDD_CLIENT_PROXY_EXCEPT", "none.example");
+        return settings;
     }
 
     /** A proxy for which every name leads to one port of this machine. */
@@ -236,12 +227,7 @@ class ForwardProxyTest {
 
     private static void pass(RawNode.RawConnection connection, Socket target) {
         try {
-            var buffer = new byte[8192];
-            for (int n = target.getInputStream().read(buffer);
-                    n > 0;
-                    n = target.getInputStream().read(buffer)) {
-                connection.send(Arrays.copyOf(buffer, n));
-            }
+            target.getInputStream().transferTo(connection.out());
         } catch (IOException ended) {
             // One of the two has closed.
         }
@@ -251,8 +237,7 @@ class ForwardProxyTest {
     void aProxyThatRefusesIsNamedWithItsReason() throws Exception {
         var refusal = "HTTP/1.1 407 Proxy Authentication Required\r\nContent-Length: 0\r\n\r\n";
         try (var proxy = RawNode.responding(refusal);
-                var caller =
-                        caller("https://" + OUTSIDE, Map.of("GDD_CLIENT_PROXY", proxy(proxy)))) {
+                var caller = caller("https://" + OUTSIDE, proxy)) {
             assertThatThrownBy(() -> name(caller))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("through the proxy 127.0.0.1:")

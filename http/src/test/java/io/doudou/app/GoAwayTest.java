@@ -42,7 +42,12 @@ class GoAwayTest {
     private final Queue<Reaction> reactions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requests = new AtomicInteger();
     private final RawNode node = node();
-    private final Application caller = caller();
+    private final Application caller =
+            Local.application(
+                    Map.of(
+                            "NUMBERSVC", node.address(),
+                            "GDD_CLIENT_TRUST", keys.certificate().toString(),
+                            "GDD_CLIENT_BACKOFF", "1ms"));
 
     /** How the node reacts to one request. */
     private enum Reaction {
@@ -102,18 +107,6 @@ class GoAwayTest {
         return caller.client("numbersvc").json(Call.of("Number", method, "/number"), INT);
     }
 
-    private Application caller() {
-        var settings =
-                Map.of(
-                        "NUMBERSVC",
-                        node.address(),
-                        "GDD_CLIENT_TRUST",
-                        keys.certificate().toString(),
-                        "GDD_CLIENT_BACKOFF",
-                        "1ms");
-        return Local.application(settings);
-    }
-
     private RawNode node() {
         try {
             var sockets = keys.context().getServerSocketFactory();
@@ -160,9 +153,9 @@ class GoAwayTest {
     /** Status 200 is entry 8 of HPACK's static table (RFC 7541, appendix A). */
     private static void respond(RawNode.RawConnection connection, int stream) throws IOException {
         var headers = new byte[] {(byte) 0x88};
-        connection.send(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, headers).bytes());
+        connection.sendFrame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, headers);
         var body = "1".getBytes(US_ASCII);
-        connection.send(new Frame(RawHttp2.DATA, RawHttp2.END_STREAM, stream, body).bytes());
+        connection.sendFrame(RawHttp2.DATA, RawHttp2.END_STREAM, stream, body);
     }
 
     private static void sendFrame(
@@ -172,6 +165,6 @@ class GoAwayTest {
         for (var number : numbers) {
             payload.putInt(number);
         }
-        connection.send(new Frame(type, flags, stream, payload.array()).bytes());
+        connection.sendFrame(type, flags, stream, payload.array());
     }
 }

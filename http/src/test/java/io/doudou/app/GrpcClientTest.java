@@ -71,7 +71,7 @@ class GrpcClientTest {
         var node = new Node("greeter-1", serving(Map.of()).address(), metadata);
         backbone.registry()
                 .register(new Service("greeter", "latest", Map.of(), List.of(), List.of(node)));
-        var caller = opened.add(Application.with(Local.settings(Map.of()), backbone));
+        var caller = opened.add(Local.application(backbone));
         assertThat(GrpcGreeter.hello(caller.client("greeter"), "John")).isEqualTo("John");
     }
 

@@ -13,6 +13,7 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
 import io.doudou.http.Input;
+import io.doudou.http.Opened;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
@@ -20,7 +21,7 @@ import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,22 +55,14 @@ class GrpcStreamsTest {
 
     private final AtomicInteger produced = new AtomicInteger();
     private final CountDownLatch handlerEnded = new CountDownLatch(1);
-    private Application service;
-    private Application caller;
+    @AutoClose private final Opened opened = new Opened();
     private ServiceClient chats;
 
     @BeforeEach
     void start() {
-        service = Local.application(Map.of()).serve(routes()).start();
+        var service = opened.add(Local.application(Map.of())).serve(routes()).start();
         var address = service.address().replaceFirst("http", "grpc");
-        caller = Local.application(Map.of("TALKS", address));
-        chats = caller.client("talks");
-    }
-
-    @AfterEach
-    void end() {
-        caller.close();
-        service.close();
+        chats = opened.add(Local.application(Map.of("TALKS", address))).client("talks");
     }
 
     private Routes routes() {
@@ -190,13 +183,7 @@ class GrpcStreamsTest {
     @Test
     void bidirectionalStreamingWorks() {
         var toSend = new LinkedBlockingQueue<String>();
-        Source<Map<String, String>> words =
-                Source.from(
-                        sink -> {
-                            for (var next = toSend.take(); !next.isEmpty(); next = toSend.take()) {
-                                sink.put(word(next));
-                            }
-                        });
+        var words = Streams.from(toSend).map(GrpcStreamsTest::word);
         try (var responses = chats.items(call("Echo", words), TEXTS)) {
             for (var each : List.of("a", "line\nbreak", "é", LONG)) {
                 toSend.add(each);
@@ -269,17 +256,9 @@ class GrpcStreamsTest {
         handlerEnded.await();
     }
 
-    /**
-     * Whether a stream that stays silent after its first value has begun; then it must be ended.
-     */
+    /** Whether a silent stream began in time. If so, asserts that the deadline ends it. */
     private boolean beginsAndIsEnded() {
-        var silent =
-                Source.<Map<String, String>>from(
-                        sink -> {
-                            sink.put(word("a"));
-                            new CountDownLatch(1).await();
-                        });
-        try (var responses = chats.items(call("Echo", silent), TEXTS)) {
+        try (var responses = chats.items(call("Echo", Streams.silentAfter(word("a"))), TEXTS)) {
             assertThat(responses.next()).isEqualTo(word("a"));
             assertThatThrownBy(responses::next).isInstanceOf(ServiceException.class);
             return true;

@@ -4,8 +4,6 @@ import static io.doudou.http.Codecs.TEXT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.HttpOptions;
-import io.doudou.http.Input;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
@@ -49,18 +47,14 @@ class HostileCallsTest {
 
     @BeforeAll
     static void start() {
-        service =
-                Application.with(
-                                Local.settings(Map.of("GDD_HTTP_HEADER_TIMEOUT", "2s"))
-                                        .with(HttpOptions.BODY_BYTES_MAX, 100_000L))
-                        .serve(routes())
-                        .start();
+        var limits = Map.of("GDD_HTTP_HEADER_TIMEOUT", "2s", "GDD_HTTP_BODY_BYTES_MAX", "100000");
+        service = Local.application(limits).serve(routes()).start();
     }
 
     private static Routes routes() {
         return Routes.of("greeter", HostileCallsTest.class)
                 .route(Procedures.unary("Greeter.Hello", HostileCallsTest::hello))
-                .route(Procedures.bidirectional("Greeter.Chat", HostileCallsTest::chat));
+                .route(Procedures.bidirectional("Greeter.Chat", Streams::echo));
     }
 
     private static Response hello(Request request) {
@@ -68,19 +62,9 @@ class HostileCallsTest {
         return Response.json(TEXT, name);
     }
 
-    private static Response chat(Request request) {
-        return Response.items(request, TEXT, Input.of(request).items("texts", TEXT));
-    }
-
     private static String call(String type, String headers, String body) {
-        return "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: "
-                + type
-                + "\r\nContent-Length: "
-                + body.getBytes(StandardCharsets.UTF_8).length
-                + "\r\n"
-                + headers
-                + "\r\n"
-                + body;
+        return "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: %s\r\nContent-Length: %s\r\n%s\r\n%s"
+                .formatted(type, body.getBytes(StandardCharsets.UTF_8).length, headers, body);
     }
 
     private static String hello(String body) {

@@ -59,11 +59,11 @@ class HostileGrpcNodeTest {
 
     private void serve(RawNode.RawConnection connection) throws IOException {
         connection.in().readNBytes(RawHttp2.PREFACE.length());
-        connection.send(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
+        connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
         while (true) {
             var frame = Frame.read(connection.in());
             if (frame.type() == RawHttp2.SETTINGS && frame.flags() != RawHttp2.ACK) {
-                connection.send(new Frame(RawHttp2.SETTINGS, RawHttp2.ACK, 0, new byte[0]).bytes());
+                connection.sendFrame(RawHttp2.SETTINGS, RawHttp2.ACK, 0, new byte[0]);
             } else if (frame.type() == RawHttp2.DATA
                     && (frame.flags() & RawHttp2.END_STREAM) != 0) {
                 respond(connection, frame.stream(), replies.remove());
@@ -78,16 +78,14 @@ class HostileGrpcNodeTest {
                 reply.hex.equals(JOHN_IN_GZIP)
                         ? RawHttp2.literals(":status", "200", "content-encoding", "gzip")
                         : new byte[] {(byte) 0x88};
-        connection.send(new Frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, headers).bytes());
+        connection.sendFrame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, headers);
         var body = HexFormat.of().parseHex(reply.hex.replace(" ", ""));
         var hasNoTrailers = reply.trailers.length == 0;
         var flags = hasNoTrailers ? RawHttp2.END_STREAM : 0;
-        connection.send(new Frame(RawHttp2.DATA, flags, stream, body).bytes());
+        connection.sendFrame(RawHttp2.DATA, flags, stream, body);
         if (!hasNoTrailers) {
             var end = RawHttp2.END_HEADERS | RawHttp2.END_STREAM;
-            connection.send(
-                    new Frame(RawHttp2.HEADERS, end, stream, RawHttp2.literals(reply.trailers))
-                            .bytes());
+            connection.sendFrame(RawHttp2.HEADERS, end, stream, RawHttp2.literals(reply.trailers));
         }
     }
 

@@ -97,8 +97,7 @@ class HostileGrpcTest {
     }
 
     private void send(String hex, int flags) throws IOException {
-        var bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
-        client.frame(RawHttp2.DATA, flags, 1, bytes);
+        client.frame(RawHttp2.DATA, flags, 1, hex);
     }
 
     /** Sends a whole request. */
@@ -222,11 +221,8 @@ class HostileGrpcTest {
 
     @Test
     void aCompressedMessageIsDecompressed() throws IOException {
-        call(
-                "/Greeter/Hello",
-                compressed(HexFormat.of().parseHex("0a044a6f686e")),
-                "grpc-encoding",
-                "gzip");
+        var john = HexFormat.of().parseHex("0a044a6f686e");
+        call("/Greeter/Hello", compressed(john), "grpc-encoding", "gzip");
         assertThat(client.next(RawHttp2.DATA).text()).endsWith("John");
         expectStatus(0);
     }

@@ -26,12 +26,12 @@ class Http2NodeErrorsTest {
     /** Sends an illegal WINDOW_UPDATE of 0 when a request is complete. */
     private void serve(RawNode.RawConnection connection, boolean isOfStream) throws IOException {
         connection.in().readNBytes(RawHttp2.PREFACE.length());
-        connection.send(new Frame(RawHttp2.SETTINGS, 0, 0, new byte[0]).bytes());
+        connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
         while (!received.isDone()) {
             var frame = Frame.read(connection.in());
             if (frame.type() == RawHttp2.DATA && (frame.flags() & RawHttp2.END_STREAM) != 0) {
                 var stream = isOfStream ? frame.stream() : 0;
-                connection.send(new Frame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]).bytes());
+                connection.sendFrame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]);
             } else if (frame.type() == RawHttp2.RST_STREAM || frame.type() == RawHttp2.GOAWAY) {
                 received.complete(frame);
             }
@@ -42,13 +42,7 @@ class Http2NodeErrorsTest {
     @CsvSource({"true, 3, 0", "false, 7, 4"})
     void theNodeGetsTheErrorCode(boolean isOfStream, int type, int codeAt) throws Exception {
         try (var node = new RawNode(connection -> serve(connection, isOfStream));
-                var caller =
-                        Local.application(
-                                Map.of(
-                                        "GREETER",
-                                        node.address().replace("http://", "grpc://"),
-                                        "GDD_CLIENT_RETRIES",
-                                        "0"))) {
+                var caller = caller(node)) {
             var client = caller.client("greeter");
             assertThatThrownBy(() -> GrpcGreeter.hello(client, "John")).isInstanceOf(Unknown.class);
             var frame = received.get(10, TimeUnit.SECONDS);
@@ -56,5 +50,10 @@ class Http2NodeErrorsTest {
             assertThat(ByteBuffer.wrap(frame.payload()).getInt(codeAt))
                     .isEqualTo((int) Http2Error.PROTOCOL_ERROR.code());
         }
+    }
+
+    private static Application caller(RawNode node) {
+        var address = node.address().replace("http://", "grpc://");
+        return Local.application(Map.of("GREETER", address, "GDD_CLIENT_RETRIES", "0"));
     }
 }

@@ -53,19 +53,17 @@ class JobsTest {
 
     @Test
     void aFailureIsCountedAndTheNextRunComes() throws Exception {
-        var app = application();
         var requestIds = new ArrayList<String>();
-        app.job(
+        var broken =
                 Job.of(
-                                "broken",
-                                HOURLY,
-                                () -> {
-                                    requestIds.add(CallScope.current().requestId());
-                                    done.add("broken");
-                                    throw new AssertionError("as the test wants it");
-                                })
-                        .by(clock));
-        try (var _ = app.start()) {
+                        "broken",
+                        HOURLY,
+                        () -> {
+                            requestIds.add(CallScope.current().requestId());
+                            done.add("broken");
+                            throw new AssertionError("as the test wants it");
+                        });
+        try (var _ = application().job(broken.by(clock)).start()) {
             for (int i = 0; i < 2; i++) {
                 clock.awaitSleepers(1);
                 clock.advance(Duration.ofHours(1));
@@ -94,22 +92,19 @@ class JobsTest {
     @Test
     void theStopWaitsForARunAndThenInterruptsIt() throws Exception {
         var began = new CountDownLatch(1);
-        var app =
-                application()
-                        .job(
-                                Job.of(
-                                                "endless",
-                                                HOURLY,
-                                                () -> {
-                                                    began.countDown();
-                                                    try {
-                                                        new CountDownLatch(1).await();
-                                                    } finally {
-                                                        done.add("interrupted");
-                                                    }
-                                                })
-                                        .by(clock))
-                        .start();
+        var endless =
+                Job.of(
+                        "endless",
+                        HOURLY,
+                        () -> {
+                            began.countDown();
+                            try {
+                                new CountDownLatch(1).await();
+                            } finally {
+                                done.add("interrupted");
+                            }
+                        });
+        var app = application().job(endless.by(clock)).start();
         clock.awaitSleepers(1);
         clock.advance(Duration.ofHours(1));
         began.await();

@@ -8,6 +8,7 @@ import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
+import io.doudou.http.StuckHandler;
 import io.doudou.http.dispatch.FilterSettings;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.RawHttp2;
@@ -28,7 +29,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
 /** A port stays open while the code behind it changes. */
@@ -71,12 +71,8 @@ class LivePortTest {
     @Test
     void aBodyThatArrivesDuringTheChangeIsReadByTheNewCode() throws Exception {
         live.hold();
-        var waiting =
-                send(
-                        request()
-                                .header("Content-Type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString("{}"))
-                                .build());
+        var post = request().POST(HttpRequest.BodyPublishers.ofString("{}"));
+        var waiting = send(post.header("Content-Type", "application/json").build());
         deploy("two");
         assertThat(waiting.join().body()).isEqualTo("two got 2 bytes");
     }
@@ -95,20 +91,14 @@ class LivePortTest {
 
     @Test
     void aStreamOfHttp2ThatRunsIsFinishedByTheCodeItBeganWith() throws Exception {
-        var entered = new CountDownLatch(1);
-        var leave = new CountDownLatch(1);
-        deploy(
-                request -> {
-                    entered.countDown();
-                    leave.await();
-                    return RunningServer.text("slow");
-                });
+        var handler = new StuckHandler();
+        deploy(handler);
         try (var connection = new RawHttp2(URI.create(address).getPort())) {
             connection.get(1, "/");
-            entered.await();
+            handler.awaitEntry();
             deploy("two");
             assertThat(connection.get(3, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
-            leave.countDown();
+            handler.release(RunningServer.text("slow"));
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("slow");
         }
     }
@@ -136,20 +126,13 @@ class LivePortTest {
 
     @Test
     void drainSucceedsWhenRequestsAreDone() throws Exception {
-        var entered = new CountDownLatch(1);
-        var leave = new CountDownLatch(1);
-        var slow =
-                deploy(
-                        request -> {
-                            entered.countDown();
-                            leave.await();
-                            return RunningServer.text("slow");
-                        });
+        var handler = new StuckHandler();
+        var slow = deploy(handler);
         var running = send(request().GET().build());
-        entered.await();
+        handler.awaitEntry();
         live.hold();
         assertThat(slow.drain(Duration.ZERO)).isFalse();
-        leave.countDown();
+        handler.release(RunningServer.text("slow"));
         assertThat(slow.drain(Duration.ofSeconds(10))).isTrue();
         assertThat(running.join().body()).isEqualTo("slow");
     }
@@ -181,12 +164,8 @@ class LivePortTest {
                 List.of(
                         Route.of("get", "GET", "/", handler),
                         Route.of("post", "POST", "/", handler).consuming(MediaType.JSON));
-        var parts =
-                ServerParts.of(
-                        FREE_PORT,
-                        Ticker.system(),
-                        routes,
-                        FilterSettings.of(List.of(counting), List.of()));
+        var filters = FilterSettings.of(List.of(counting), List.of());
+        var parts = ServerParts.of(FREE_PORT, Ticker.system(), routes, filters);
         return live.attach(FREE_PORT, Ticker.system(), parts, running);
     }
 }

@@ -24,6 +24,11 @@ final class Local {
         return Application.open(settings, Plugins.find(), Launch.silent(settings), null, clock);
     }
 
+    /** An application that opens no port, and reaches others through the backbone. */
+    static Application application(Backbone backbone) {
+        return Application.with(settings(Map.of()), backbone);
+    }
+
     /** Settings with these environment variables. */
     static Settings settings(Map<String, String> environment) {
         var chosen = Settings.load(new String[0], environment, Path.of("no-such-folder"));

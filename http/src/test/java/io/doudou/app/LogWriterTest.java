@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import java.util.stream.Stream;
 
 class LogWriterTest {
 
@@ -60,6 +61,12 @@ class LogWriterTest {
         return event;
     }
 
+    /** Publishes the events, and waits until the writer has handled them. */
+    private static void write(LogWriter writer, LogRecord... events) {
+        Stream.of(events).forEach(writer::publish);
+        writer.flush();
+    }
+
     private String written() {
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -73,8 +80,7 @@ class LogWriterTest {
                     writer.publish(event(Level.INFO, "it's user {0} on port {1}", "ann", 6060));
                     return null;
                 });
-        writer.publish(event(Level.WARNING, "outside of {calls} {5}"));
-        writer.flush();
+        write(writer, event(Level.WARNING, "outside of {calls} {5}"));
         assertThat(written())
                 .isEqualTo(
                         """
@@ -95,11 +101,9 @@ class LogWriterTest {
 
     @Test
     void aFailureIsWrittenWithItsStackTrace() {
-        var writer = writer();
         var event = event(Level.SEVERE, "failed");
         event.setThrown(new IllegalStateException("why"));
-        writer.publish(event);
-        writer.flush();
+        write(writer(), event);
         assertThat(written())
                 .contains(
                         "ERROR UserServiceImpl: failed\n"
@@ -135,8 +139,7 @@ class LogWriterTest {
     void accessLinesInJsonHaveEachValueByItsName() {
         var writer = writer(LogLine::json, out, LONG_FLUSH);
         var access = new AccessLine("10.0.0.7", "GET", "/a?b=\"c\"", 200, 12, 1_250_000);
-        writer.publish(event(Level.INFO, "10.0.0.7\tGET", access));
-        writer.flush();
+        write(writer, event(Level.INFO, "10.0.0.7\tGET", access));
         assertThat(written())
                 .endsWith(
                         ",\"message\":\"GET /a?b=\\\"c\\\" 200\",\"remoteAddress\":\"10.0.0.7\","
@@ -148,13 +151,10 @@ class LogWriterTest {
     void namedValuesAreFieldsInJsonAndAfterTheMessageInText() {
         var json = writer(LogLine::json, out, LONG_FLUSH);
         Object[] fields = {Map.entry("order", 7), Map.entry("by", "Ada"), Map.entry("level", 2.5)};
-        json.publish(event(Level.INFO, "sold", fields));
-        json.flush();
+        write(json, event(Level.INFO, "sold", fields));
         assertThat(written())
                 .endsWith(",\"message\":\"sold\",\"order\":7,\"by\":\"Ada\",\"level_\":2.5}\n");
-        var text = writer();
-        text.publish(event(Level.INFO, "sold", fields));
-        text.flush();
+        write(writer(), event(Level.INFO, "sold", fields));
         assertThat(written()).endsWith(": sold order=7 by=Ada level=2.5\n");
     }
 
@@ -166,8 +166,7 @@ class LogWriterTest {
         writer.publish(event(Level.INFO, "{0}", forged));
         var failure = event(Level.SEVERE, "failed");
         failure.setThrown(new IllegalStateException("a", new IOException(forged)));
-        writer.publish(failure);
-        writer.flush();
+        write(writer, failure);
         var escaped =
                 "x\\r\\n2026-11-22 09:30:00.500 INFO  Login: admin"
                         + " \\u001b[2J\\u009b1A\\u2028\tend";
@@ -185,9 +184,7 @@ class LogWriterTest {
         writer.publish(event(Level.INFO, "user {0}", new Unprintable()));
         var failure = event(Level.SEVERE, "failed");
         failure.setThrown(new UnprintableFailure());
-        writer.publish(failure);
-        writer.publish(event(Level.INFO, "next"));
-        writer.flush();
+        write(writer, failure, event(Level.INFO, "next"));
         var className = Unprintable.class.getName();
         assertThat(written().lines().map(line -> line.substring(line.indexOf(": ") + 2)))
                 .containsExactly(
@@ -267,15 +264,13 @@ class LogWriterTest {
     void aFlushWaitsAgainForALibraryThatWasStalled() throws InterruptedException {
         var library = new Library();
         var writer = writer(library, out, SHORT_FLUSH);
-        writer.publish(event(Level.INFO, "stalled"));
-        writer.flush();
+        write(writer, event(Level.INFO, "stalled"));
         library.permits.release(Integer.MAX_VALUE);
         assertThat(library.messages.take()).isEqualTo("stalled");
         // A later batch, so the writer has finished the stalled one.
         writer.publish(event(Level.INFO, "next"));
         assertThat(library.messages.take()).isEqualTo("next");
-        writer.publish(event(Level.INFO, "last"));
-        writer.flush();
+        write(writer, event(Level.INFO, "last"));
         assertThat(library.messages).containsExactly("last");
     }
 
@@ -332,11 +327,9 @@ class LogWriterTest {
                     }
                 };
         var writer = writer(disk);
-        writer.publish(event(Level.INFO, "lost"));
-        writer.flush();
+        write(writer, event(Level.INFO, "lost"));
         isFull.set(false);
-        writer.publish(event(Level.INFO, "kept"));
-        writer.flush();
+        write(writer, event(Level.INFO, "kept"));
         // The writer may also have tried, in vain, to say how many lines are missing.
         assertThat(written().lines())
                 .startsWith("2026-11-22")
@@ -364,10 +357,8 @@ class LogWriterTest {
                                 out.writeBytes(bytes);
                             }
                         });
-        writer.publish(event(Level.INFO, "lost"));
-        writer.flush();
-        writer.publish(event(Level.INFO, "kept"));
-        writer.flush();
+        write(writer, event(Level.INFO, "lost"));
+        write(writer, event(Level.INFO, "kept"));
         assertThat(written()).contains(": kept\n").contains(LogWriter.DROPPED_MESSAGE);
     }
 }

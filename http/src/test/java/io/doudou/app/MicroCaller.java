@@ -44,27 +44,20 @@ final class MicroCaller implements AutoCloseable {
     /** As programs of 2016 do, with nothing but a content type. */
     void sendBare(String message) throws IOException {
         isBare = true;
-        write(
-                "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: "
-                        + type
-                        + "\r\nContent-Length: "
-                        + message.length()
-                        + "\r\n\r\n"
-                        + message);
+        post("Content-Length: " + message.length() + "\r\n", message);
     }
 
     private void sendRequest(String headers, String content) throws IOException {
+        var names =
+                "Micro-Service: greeter\r\nMicro-Method: %1$s\r\nMicro-Endpoint: %1$s\r\n"
+                        .formatted(endpoint);
+        post(names + "Micro-Stream: 7\r\nMicro-Id: 7\r\n" + headers, content);
+    }
+
+    private void post(String headers, String content) throws IOException {
         write(
-                "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: "
-                        + type
-                        + "\r\nMicro-Service: greeter\r\nMicro-Method: "
-                        + endpoint
-                        + "\r\nMicro-Endpoint: "
-                        + endpoint
-                        + "\r\nMicro-Stream: 7\r\nMicro-Id: 7\r\n"
-                        + headers
-                        + "\r\n"
-                        + content);
+                "POST / HTTP/1.1\r\nHost: a\r\nContent-Type: %s\r\n%s\r\n%s"
+                        .formatted(type, headers, content));
     }
 
     /** Sends any bytes, also those that a client of go-micro never would. */

@@ -41,13 +41,12 @@ class NestedCallsTest {
     @BeforeEach
     void start() {
         var settings =
-                Local.settings(
-                        Map.of(
-                                "GDD_CLIENT_CONNECTIONS",
-                                Integer.toString(CONNECTIONS),
-                                "GDD_CLIENT_ACQUIRE_TIMEOUT",
-                                "300ms"));
-        application = Application.with(settings);
+                Map.of(
+                        "GDD_CLIENT_CONNECTIONS",
+                        "" + CONNECTIONS,
+                        "GDD_CLIENT_ACQUIRE_TIMEOUT",
+                        "300ms");
+        application = Local.application(settings);
         client = application.client("nestsvc", Selection.ANY);
         application.serve(
                 Routes.of("nestsvc", NestedCallsTest.class)

@@ -11,15 +11,12 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.option.Option;
-import io.doudou.option.Settings;
 import io.doudou.selector.Selection;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -27,23 +24,15 @@ import java.util.concurrent.TimeUnit;
 /** Plugins are selected by name, and read the same settings as everything else. */
 class PluginsTest {
 
-    private static Settings settings(String... pairs) {
-        var environment = new HashMap<>(Map.of("GDD_HOST", "127.0.0.1", "GDD_PORT", "0"));
-        for (int i = 0; i < pairs.length; i += 2) {
-            environment.put(pairs[i], pairs[i + 1]);
-        }
-        return Settings.load(new String[0], environment, Path.of("no-such-folder"));
-    }
-
     @Test
     void aNodeIsFoundInTheRegistryOfAPlugin() {
         var settings =
-                settings(
+                Map.of(
                         "GDD_REGISTRY",
                         "shelf",
                         "GDD_REGISTRY_ADDRESS",
                         "10.0.0.4:7000, " + PluginsUnderTest.ADDRESS);
-        try (var app = Application.with(settings).serve(echo("http")).start()) {
+        try (var app = Local.application(settings).serve(echo("http")).start()) {
             assertThat(callEcho(app)).isEqualTo("echo over http");
         }
     }
@@ -51,10 +40,10 @@ class PluginsTest {
     @Test
     void aMessageGoesThroughTheBrokerOfAPlugin() throws InterruptedException {
         var settings =
-                settings("MICRO_BROKER", "post", "MICRO_BROKER_ADDRESS", PluginsUnderTest.ADDRESS);
+                Map.of("MICRO_BROKER", "post", "MICRO_BROKER_ADDRESS", PluginsUnderTest.ADDRESS);
         var got = new LinkedBlockingQueue<String>();
         try (var app =
-                Application.with(settings)
+                Local.application(settings)
                         .subscribe(
                                 "orders", order -> got.add(order.message().text()), Terms.alone())
                         .start()) {
@@ -66,12 +55,12 @@ class PluginsTest {
     @Test
     void aCallUsesTheTransportOfAPlugin() {
         var settings =
-                settings(
+                Map.of(
                         "GDD_TRANSPORT",
                         "pigeon",
                         "MICRO_TRANSPORT_ADDRESS",
                         PluginsUnderTest.ADDRESS);
-        try (var app = Application.with(settings).serve(echo("pigeon")).start()) {
+        try (var app = Local.application(settings).serve(echo("pigeon")).start()) {
             assertThat(callEcho(app)).isEqualTo("echo over pigeon");
         }
     }
@@ -79,8 +68,8 @@ class PluginsTest {
     @ParameterizedTest
     @CsvSource({"REGISTRY,shelf", "BROKER,post", "TRANSPORT,pigeon"})
     void aPluginThatCannotConnectFailsTheStart(String kind, String name) {
-        var settings = settings("GDD_" + kind, name, "GDD_" + kind + "_ADDRESS", "10.0.0.9:7000");
-        assertThatThrownBy(() -> Application.with(settings))
+        var settings = Map.of("GDD_" + kind, name, "GDD_" + kind + "_ADDRESS", "10.0.0.9:7000");
+        assertThatThrownBy(() -> Local.application(settings))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("GDD_" + kind + "_ADDRESS: there is nothing but 10.0.0.5:7000 here");
     }
@@ -96,18 +85,18 @@ class PluginsTest {
                         + " pigeon, websocket"
             })
     void anUnknownPluginIsRefusedAndTheKnownOnesAreListed(String kind, String message) {
-        var settings = settings("GDD_" + kind, "shop");
-        assertThatThrownBy(() -> Application.with(settings)).hasMessage(message);
+        var settings = Map.of("GDD_" + kind, "shop");
+        assertThatThrownBy(() -> Local.application(settings)).hasMessage(message);
     }
 
     @Test
     void anApplicationThatCannotBeMadeClosesWhatWasOpenedForIt() {
         var settings =
-                settings(
+                Map.of(
                         "GDD_REGISTRY", "shelf",
                         "GDD_REGISTRY_ADDRESS", PluginsUnderTest.ADDRESS,
                         "GDD_BROKER", "shop");
-        assertThatThrownBy(() -> Application.with(settings)).hasMessageContaining("no broker");
+        assertThatThrownBy(() -> Local.application(settings)).hasMessageContaining("no broker");
         var shelf = PluginsUnderTest.Shelf.LATEST.get();
         assertThatThrownBy(shelf::list).isInstanceOf(IllegalStateException.class);
     }
@@ -115,12 +104,12 @@ class PluginsTest {
     @Test
     void aLeaseThatEndsBeforeItIsRenewedIsRefused() {
         var settings =
-                settings(
+                Map.of(
                         "MICRO_REGISTRY", "shelf",
                         "MICRO_REGISTRY_ADDRESS", PluginsUnderTest.ADDRESS,
                         "MICRO_REGISTER_TTL", "15",
                         "MICRO_REGISTER_INTERVAL", "30");
-        assertThatThrownBy(() -> Application.with(settings))
+        assertThatThrownBy(() -> Local.application(settings))
                 .hasMessage(
                         "GDD_REGISTER_INTERVAL is 30000 ms, but must be shorter than"
                                 + " GDD_REGISTER_TTL, which is 15000 ms");

@@ -208,12 +208,9 @@ class ProgramTest {
                 folder.resolve(".env.test"), "GDD_ROUTE_ROOT_PATH=/test\nGDD_BANNER_TEXT=test\n");
         var environment =
                 Map.of(
-                        "GDD_ENV",
-                        "test",
-                        "GDD_ROUTE_ROOT_PATH",
-                        "/process",
-                        "GDD_LOG_FORMAT",
-                        "text");
+                        "GDD_ENV", "test",
+                        "GDD_ROUTE_ROOT_PATH", "/process",
+                        "GDD_LOG_FORMAT", "text");
         var process = start(environment, "--port", "0", "--route-root-path", "/line");
         var seen = new StringBuilder();
         address(process.inputReader(), seen);

@@ -28,12 +28,7 @@ final class ProgramUnderTest {
                 Routes.of("slowsvc", ProgramUnderTest.class)
                         .route(Route.of("GetSlow", "GET", "/slow", request -> slow(entered, word)))
                         .route(Route.of("GetStuck", "GET", "/stuck", request -> stuck(entered)))
-                        .route(
-                                Route.of(
-                                        "GetEntered",
-                                        "GET",
-                                        "/entered",
-                                        request -> awaitEntered(entered)));
+                        .route(Route.of("GetEntered", "GET", "/entered", _ -> await(entered)));
         app.serve(routes).run();
     }
 
@@ -49,7 +44,7 @@ final class ProgramUnderTest {
         return Response.noContent();
     }
 
-    private static Response awaitEntered(CountDownLatch entered) throws InterruptedException {
+    private static Response await(CountDownLatch entered) throws InterruptedException {
         entered.await();
         return Response.json(TEXT, "entered");
     }

@@ -5,9 +5,13 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import java.util.zip.Inflater;
+import java.util.zip.InflaterOutputStream;
 
 /** A WebSocket client of single frames, for those that other clients do not send. */
 final class RawSocket implements AutoCloseable {
@@ -23,6 +27,8 @@ final class RawSocket implements AutoCloseable {
 
     static final int COMPRESSED = 0x40;
 
+    private static final int MASKED = 0x80;
+    private static final int HEAD_BYTES_MAX = 14;
     private static final byte[] MASK = {1, 2, 3, 4};
 
     private final Socket socket;
@@ -63,40 +69,30 @@ final class RawSocket implements AutoCloseable {
     }
 
     void send(int start, byte[] content) throws IOException {
-        var frame = new ByteArrayOutputStream();
-        frame.write(start);
+        var frame = ByteBuffer.allocate(HEAD_BYTES_MAX + content.length).put((byte) start);
         if (content.length < 126) {
-            frame.write(0x80 | content.length);
+            frame.put((byte) (MASKED | content.length));
         } else if (content.length < 1 << 16) {
-            frame.write(0x80 | 126);
-            frame.write(content.length >> 8);
-            frame.write(content.length);
+            frame.put((byte) (MASKED | 126)).putShort((short) content.length);
         } else {
-            frame.write(0x80 | 127);
-            for (int shift = 56; shift >= 0; shift -= 8) {
-                frame.write((int) ((long) content.length >> shift));
-            }
+            frame.put((byte) (MASKED | 127)).putLong(content.length);
         }
-        frame.writeBytes(MASK);
+        frame.put(MASK);
         for (int i = 0; i < content.length; i++) {
-            frame.write(content[i] ^ MASK[i % 4]);
+            frame.put((byte) (content[i] ^ MASK[i % 4]));
         }
-        send(frame.toByteArray());
+        send(Arrays.copyOf(frame.array(), frame.position()));
     }
 
     /** Sends a compressed text. */
     void sendCompressed(byte[] text) throws IOException {
-        var deflater = new Deflater(9, true);
-        deflater.setInput(text);
         var out = new ByteArrayOutputStream();
-        var buffer = new byte[8 << 10];
-        for (int count = 1; count > 0; ) {
-            count = deflater.deflate(buffer, 0, buffer.length, Deflater.SYNC_FLUSH);
-            out.write(buffer, 0, count);
+        try (var deflater = new Deflater(9, true);
+                var compressing = new DeflaterOutputStream(out, deflater, true)) {
+            compressing.write(text);
+            compressing.flush();
+            send(LAST | COMPRESSED | TEXT, Arrays.copyOf(out.toByteArray(), out.size() - 4));
         }
-        deflater.end();
-        var all = out.toByteArray();
-        send(LAST | COMPRESSED | TEXT, java.util.Arrays.copyOf(all, all.length - 4));
     }
 
     /**
@@ -126,15 +122,12 @@ final class RawSocket implements AutoCloseable {
         return (code + " " + text).strip();
     }
 
-    private static byte[] inflated(byte[] content) throws Exception {
-        var inflater = new Inflater(true);
-        inflater.setInput(content);
+    private static byte[] inflated(byte[] content) throws IOException {
         var out = new ByteArrayOutputStream();
-        var buffer = new byte[8 << 10];
-        for (int count = inflater.inflate(buffer); count > 0; count = inflater.inflate(buffer)) {
-            out.write(buffer, 0, count);
+        try (var inflater = new Inflater(true);
+                var inflating = new InflaterOutputStream(out, inflater)) {
+            inflating.write(content);
         }
-        inflater.end();
         return out.toByteArray();
     }
 

@@ -132,12 +132,9 @@ class RenewedCertificateTest {
     private static Settings settings(Path certificate, Path key) {
         return Local.settings(
                 Map.of(
-                        "GDD_HTTP_TLS_CERTIFICATE",
-                        certificate.toString(),
-                        "GDD_HTTP_TLS_KEY",
-                        key.toString(),
-                        "GDD_HTTP_TLS_REFRESH",
-                        "20ms"));
+                        "GDD_HTTP_TLS_CERTIFICATE", certificate.toString(),
+                        "GDD_HTTP_TLS_KEY", key.toString(),
+                        "GDD_HTTP_TLS_REFRESH", "20ms"));
     }
 
     /** The certificate that a new connection gets. */

@@ -3,6 +3,7 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.Call;
+import io.doudou.http.Handler;
 import io.doudou.http.NodeKeys;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -29,17 +30,14 @@ class ReplacedConnectionsTest {
     @ValueSource(strings = {"HTTP/1.1", "HTTP/2"})
     void noCallIsLost(String protocol) throws Exception {
         var payments = new AtomicInteger();
+        Handler pay =
+                request -> {
+                    payments.incrementAndGet();
+                    return Response.noContent();
+                };
         var routes =
                 Routes.of("paysvc", ReplacedConnectionsTest.class)
-                        .route(
-                                Route.of(
-                                        "PostPayment",
-                                        "POST",
-                                        "/payment",
-                                        request -> {
-                                            payments.incrementAndGet();
-                                            return Response.noContent();
-                                        }));
+                        .route(Route.of("PostPayment", "POST", "/payment", pay));
         try (var server = Application.with(server(protocol)).serve(routes).start();
                 var caller = Application.with(caller(server.address()))) {
             var client = caller.client("paysvc");
@@ -75,11 +73,7 @@ class ReplacedConnectionsTest {
     }
 
     private static Settings caller(String address) {
-        return Local.settings(
-                Map.of(
-                        "PAYSVC",
-                        address,
-                        "GDD_CLIENT_TRUST",
-                        NodeKeys.local().certificate().toString()));
+        var trust = NodeKeys.local().certificate().toString();
+        return Local.settings(Map.of("PAYSVC", address, "GDD_CLIENT_TRUST", trust));
     }
 }

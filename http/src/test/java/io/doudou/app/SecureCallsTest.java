@@ -13,6 +13,7 @@ import io.doudou.http.Call;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.NodeKeys;
+import io.doudou.http.Opened;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -22,7 +23,7 @@ import io.doudou.http.StuckHandler;
 import io.doudou.service.Download;
 import io.doudou.service.Upload;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -47,15 +48,15 @@ class SecureCallsTest {
     private static final CyclicBarrier BARRIER = new CyclicBarrier(CONCURRENT_CALLS);
     private static final StuckHandler STUCK = new StuckHandler();
 
-    private static Application node;
-    private static Application caller;
+    @AutoClose private static final Opened OPENED = new Opened();
+    private static ServiceClient client;
 
     @BeforeAll
     static void start() throws Exception {
         Arrays.fill(LARGE, (byte) 'x');
         var keys = NodeKeys.local();
 
-        node = Local.application(keys.serverEnvironment()).serve(routes()).start();
+        var node = OPENED.add(Local.application(keys.serverEnvironment())).serve(routes()).start();
         var calling =
                 Map.of(
                         "TWOSVC",
@@ -66,17 +67,7 @@ class SecureCallsTest {
                         "1",
                         "GDD_CLIENT_RETRIES",
                         "0");
-        caller = Local.application(calling);
-    }
-
-    @AfterAll
-    static void stop() {
-        caller.close();
-        node.close();
-    }
-
-    private static ServiceClient client() {
-        return caller.client("twosvc");
+        client = OPENED.add(Local.application(calling)).client("twosvc");
     }
 
     private static Routes routes() {
@@ -109,12 +100,9 @@ class SecureCallsTest {
     }
 
     private static Response file(Request request) {
+        var content = new ByteArrayInputStream(LARGE);
         return Response.download(
-                new Download(
-                        "large",
-                        "application/octet-stream",
-                        OptionalLong.empty(),
-                        new ByteArrayInputStream(LARGE)));
+                new Download("large", "application/octet-stream", OptionalLong.empty(), content));
     }
 
     @Test
@@ -123,7 +111,7 @@ class SecureCallsTest {
             var calls = new ArrayList<Future<Integer>>();
             for (int i = 0; i < CONCURRENT_CALLS; i++) {
                 var call = Call.of("Meet", "POST", "/meet").query("n", Scalar.INT, i);
-                calls.add(executor.submit(() -> client().json(call, INT)));
+                calls.add(executor.submit(() -> client.json(call, INT)));
             }
             for (int i = 0; i < CONCURRENT_CALLS; i++) {
                 assertThat(calls.get(i).get(20, TimeUnit.SECONDS)).isEqualTo(i);
@@ -136,8 +124,8 @@ class SecureCallsTest {
         var upload =
                 Call.of("Send", "POST", "/send")
                         .file("file", Upload.of("large", "application/octet-stream", LARGE));
-        assertThat(client().json(upload, INT)).isEqualTo(LARGE.length);
-        try (var file = client().download(Call.of("GetFile", "GET", "/file"))) {
+        assertThat(client.json(upload, INT)).isEqualTo(LARGE.length);
+        try (var file = client.download(Call.of("GetFile", "GET", "/file"))) {
             assertThat(file.stream().readAllBytes()).isEqualTo(LARGE);
         }
     }
@@ -145,11 +133,11 @@ class SecureCallsTest {
     @Test
     void closingAStreamEarlyKeepsTheConnectionUsable() throws IOException {
         for (int i = 0; i < 5; i++) {
-            try (var file = client().download(Call.of("GetFile", "GET", "/file"))) {
+            try (var file = client.download(Call.of("GetFile", "GET", "/file"))) {
                 assertThat(file.stream().read()).isEqualTo('x');
             }
         }
-        assertThatThrownBy(() -> client().none(Call.of("GetFault", "GET", "/fault")))
+        assertThatThrownBy(() -> client.none(Call.of("GetFault", "GET", "/fault")))
                 .isInstanceOf(Fault.class)
                 .hasMessageContaining("The name is taken.");
     }
@@ -157,7 +145,7 @@ class SecureCallsTest {
     @Test
     void anAbandonedCallIsCancelledOnTheServer() throws Exception {
         var call = Call.of("GetNever", "GET", "/never");
-        var failure = new FutureTask<>(() -> catchThrowable(() -> client().none(call)));
+        var failure = new FutureTask<>(() -> catchThrowable(() -> client.none(call)));
         var callerThread = Thread.startVirtualThread(failure);
         STUCK.awaitEntry();
         callerThread.interrupt();

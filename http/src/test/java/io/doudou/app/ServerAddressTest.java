@@ -23,13 +23,10 @@ class ServerAddressTest {
 
     @Test
     void hostAndPortsAreReadFromOneText() {
-        assertThat(ServerAddress.parse("10.0.0.5:8080")).hasValue(address("10.0.0.5", 8080, 8080));
-        assertThat(ServerAddress.parse(":0")).hasValue(address("", 0, 0));
-        assertThat(ServerAddress.parse("[::1]:80-90")).hasValue(address("[::1]", 80, 90));
-    }
-
-    private static ServerAddress address(String host, int port, int portMax) {
-        return new ServerAddress(host, port, portMax);
+        assertThat(ServerAddress.parse("10.0.0.5:8080"))
+                .hasValue(new ServerAddress("10.0.0.5", 8080, 8080));
+        assertThat(ServerAddress.parse(":0")).hasValue(new ServerAddress("", 0, 0));
+        assertThat(ServerAddress.parse("[::1]:80-90")).hasValue(new ServerAddress("[::1]", 80, 90));
     }
 
     @ParameterizedTest
@@ -56,18 +53,14 @@ class ServerAddressTest {
 
     @Test
     void anExplicitPortOverridesTheRange() throws IOException {
-        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var app =
-                        Application.with(
-                                settings(
-                                        Map.of(
-                                                "MICRO_SERVER_ADDRESS",
-                                                "127.0.0.1:20000-20100",
-                                                "GDD_PORT",
-                                                Integer.toString(taken.getLocalPort()))))) {
-            assertThatThrownBy(app::start)
-                    .isInstanceOf(UncheckedIOException.class)
-                    .hasMessageContaining("127.0.0.1:" + taken.getLocalPort());
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var port = "" + taken.getLocalPort();
+            var both = Map.of("MICRO_SERVER_ADDRESS", "127.0.0.1:20000-20100", "GDD_PORT", port);
+            try (var app = Application.with(settings(both))) {
+                assertThatThrownBy(app::start)
+                        .isInstanceOf(UncheckedIOException.class)
+                        .hasMessageContaining("127.0.0.1:" + port);
+            }
         }
     }
 

@@ -19,7 +19,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 
 import javax.net.SocketFactory;
@@ -96,7 +95,6 @@ class SlowDownloadsTest {
         first.getInputStream().skipNBytes(ProgramWithFiles.LARGE / 2);
     }
 
-    /** Sends a request. */
     private Socket sendGet(URI address, Socket client, String path) throws IOException {
         opened.add(client);
         client.setSoTimeout(TIMEOUT_MILLIS);
@@ -116,8 +114,7 @@ class SlowDownloadsTest {
         var address = start(Map.of(), MEMORY);
         for (int i = 0; i < STALLED / STREAMS; i++) {
             var client = opened.add(new RawHttp2(address.getPort()));
-            var settings = HexFormat.of().parseHex(INITIAL_WINDOW_SIZE_0);
-            client.frame(RawHttp2.SETTINGS, 0, 0, settings);
+            client.frame(RawHttp2.SETTINGS, 0, 0, INITIAL_WINDOW_SIZE_0);
             for (int stream = 1; stream < 2 * STREAMS; stream += 2) {
                 client.get(stream, "/large");
             }

@@ -68,10 +68,8 @@ class SocketNodesTest {
     }
 
     private static Response echo(Request request) {
-        return Response.items(
-                request,
-                TEXT,
-                Input.of(request).items("texts", TEXT).map(SocketNodesTest::withPid));
+        var texts = Input.of(request).items("texts", TEXT);
+        return Response.items(request, TEXT, texts.map(SocketNodesTest::withPid));
     }
 
     /** Appends the process id, which identifies the responding node. */
@@ -157,7 +155,7 @@ class SocketNodesTest {
     void aClientThatOnlyListensMayBeSilentForLongerThanAnUpload() throws Exception {
         var service = service(Map.of("GDD_HTTP_UPLOAD_TIMEOUT", "300ms"));
         var overHttp = caller(Map.of("WORDS", service.address()));
-        var silent = sending(new LinkedBlockingQueue<>());
+        var silent = Streams.from(new LinkedBlockingQueue<>());
         try (var ann = SocketClient.open(service.address() + "/echo")) {
             assertThatThrownBy(() -> first(overHttp, silent)).hasMessageContaining("body.timeout");
             assertThat(ann.send("\"one\"").next()).startsWith("\"one ");
@@ -169,7 +167,7 @@ class SocketNodesTest {
         var service = service(Map.of("GDD_WEBSOCKET_PING", "1s"));
         var settings = Map.of("WORDS", socket(service), "GDD_WEBSOCKET_PING", "100ms");
         var texts = new LinkedBlockingQueue<>(List.of("one"));
-        try (var responses = echo(caller(settings), sending(texts))) {
+        try (var responses = echo(caller(settings), Streams.from(texts))) {
             assertThat(responses.next()).isEqualTo(withPid("one"));
             awaitPingTimeoutOfAnotherClient(service);
             texts.add("two");
@@ -200,11 +198,12 @@ class SocketNodesTest {
         var words = caller(Map.of("WORDS", String.join(",", addresses)));
         var first = "one " + nodes.getFirst().pid();
         var second = "one " + nodes.getLast().pid();
+        // Silent streams, because a flood would occupy the carrier threads of concurrent tests.
         var toOne = new LinkedBlockingQueue<>(List.of("one"));
         var toOther = new LinkedBlockingQueue<>(List.of("one"));
 
-        try (var one = echo(words, sending(toOne));
-                var other = echo(words, sending(toOther))) {
+        try (var one = echo(words, Streams.from(toOne));
+                var other = echo(words, Streams.from(toOther))) {
             var responses = List.of(one.next(), other.next());
             assertThat(responses).containsExactlyInAnyOrder(first, second);
             var lost = responses.getFirst().equals(first) ? one : other;
@@ -223,15 +222,5 @@ class SocketNodesTest {
         var again = programs.start(Node.class, Map.of(), "--port", "" + ports.getFirst());
         StartedPrograms.address(again);
         eventually(() -> echo(words).equals("one " + again.pid()));
-    }
-
-    /** A stream that stays open. A flood would occupy the carrier threads of concurrent tests. */
-    private static Source<String> sending(BlockingQueue<String> texts) {
-        return Source.from(
-                sink -> {
-                    while (true) {
-                        sink.put(texts.take());
-                    }
-                });
     }
 }

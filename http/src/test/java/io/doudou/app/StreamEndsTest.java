@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.app.Streams.CloseReporting;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
 import io.doudou.http.Handler;
@@ -107,7 +108,7 @@ class StreamEndsTest {
 
     private Routes routes() {
         return Routes.of("words", StreamEndsTest.class)
-                .route(Procedures.bidirectional("Words.Chat", StreamEndsTest::chat))
+                .route(Procedures.bidirectional("Words.Chat", Streams::chat))
                 .route(Procedures.clientStream("Words.Gather", StreamEndsTest::gather))
                 .route(withoutArguments("Said", this::streamWords))
                 .route(withoutArguments("Flood", this::flood))
@@ -120,11 +121,6 @@ class StreamEndsTest {
                 .procedure("Words." + name, Passing.NAMED);
     }
 
-    private static Response chat(Request request) {
-        var texts = Input.of(request).items("texts", TEXT);
-        return Response.items(request, TEXT, texts.map(text -> "re: " + text));
-    }
-
     private static Response gather(Request request) {
         var count = 0;
         for (var text : Input.of(request).items("texts", TEXT)) {
@@ -133,16 +129,8 @@ class StreamEndsTest {
         return Response.json(TEXT, "" + count);
     }
 
-    /** Streams each of the words as soon as it is there, until one is empty. */
     private Response streamWords(Request request) {
-        Source<String> source =
-                Source.from(
-                        sink -> {
-                            for (var word = words.take(); !word.isEmpty(); word = words.take()) {
-                                sink.put(word);
-                            }
-                        });
-        return Response.items(request, TEXT, source);
+        return Response.items(request, TEXT, Streams.from(words));
     }
 
     private Response think(Request request) throws InterruptedException {
@@ -159,39 +147,11 @@ class StreamEndsTest {
                                 produced.addAndGet(LARGE.length());
                             }
                         });
-        return Response.items(request, TEXT, new Watched(endless));
-    }
-
-    private final class Watched implements Source<String> {
-        private final Source<String> source;
-
-        Watched(Source<String> source) {
-            this.source = source;
-        }
-
-        @Override
-        public String next() {
-            return source.next();
-        }
-
-        @Override
-        public void close() {
-            source.close();
-            closed.countDown();
-        }
+        return Response.items(request, TEXT, new CloseReporting<>(endless, closed::countDown));
     }
 
     private static Map<String, String> limit(String name) {
         return Map.of(name, LIMIT.toMillis() + "ms");
-    }
-
-    private Source<String> queuedWords() {
-        return Source.from(
-                sink -> {
-                    while (true) {
-                        sink.put(words.take());
-                    }
-                });
     }
 
     private static Call listenCall() {
@@ -214,7 +174,7 @@ class StreamEndsTest {
     void aSilentStreamEndsWithATimeout(CallMode mode) throws Exception {
         var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
         words.add("one");
-        try (var responses = client.items(chatCall(queuedWords()), TEXT)) {
+        try (var responses = client.items(chatCall(Streams.from(words)), TEXT)) {
             assertThat(responses.next()).isEqualTo("re: one");
             clock.resume();
             assertFault(responses::next, 408, "body.timeout");
@@ -227,7 +187,7 @@ class StreamEndsTest {
             names = {"SOCKETS", "SECURE_SOCKETS"})
     void aSilentClientStreamEndsWithATimeout(CallMode mode) throws Exception {
         var client = client(mode, limit("GDD_HTTP_UPLOAD_TIMEOUT"));
-        var call = Procedures.call("Words.Gather").items("texts", TEXT, queuedWords());
+        var call = Procedures.call("Words.Gather").items("texts", TEXT, Streams.from(words));
         clock.resume();
         assertFault(() -> client.json(call, TEXT), 408, "body.timeout");
     }
@@ -254,7 +214,8 @@ class StreamEndsTest {
             words.add("one");
             assertThat(received.next()).isEqualTo("one");
             // By the time that a silent chat has ended, the limit has passed.
-            try (var chat = client.items(chatCall(Source.from(sink -> never())), TEXT)) {
+            var silent = Streams.from(new LinkedBlockingQueue<>());
+            try (var chat = client.items(chatCall(silent), TEXT)) {
                 clock.resume();
                 assertThatThrownBy(chat::next).isInstanceOf(Fault.class);
             }
@@ -267,15 +228,6 @@ class StreamEndsTest {
 
     private static Call chatCall(Source<String> texts) {
         return Procedures.call("Words.Chat").items("texts", TEXT, texts);
-    }
-
-    private static void hi(Source.Sink<String> sink) throws InterruptedException {
-        sink.put("hi");
-        never();
-    }
-
-    private static void never() throws InterruptedException {
-        new CountDownLatch(1).await();
     }
 
     @ParameterizedTest
@@ -358,7 +310,7 @@ class StreamEndsTest {
 
     private void assertStreamsReportShutdown(ServiceClient client) throws Exception {
         try (var received = client.items(listenCall(), TEXT);
-                var chat = client.items(chatCall(Source.from(StreamEndsTest::hi)), TEXT)) {
+                var chat = client.items(chatCall(Streams.silentAfter("hi")), TEXT)) {
             words.add("one");
             assertThat(received.next()).isEqualTo("one");
             assertThat(chat.next()).isEqualTo("re: hi");
@@ -411,7 +363,7 @@ class StreamEndsTest {
         var backbone = opened.add(Backbone.inMemory());
         service = opened.add(Application.with(Local.settings(limits), backbone));
         service.serve(routes()).start();
-        return opened.add(Application.with(Local.settings(Map.of()), backbone)).client("words");
+        return opened.add(Local.application(backbone)).client("words");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.doudou.http.Codecs.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.app.Streams.CloseReporting;
 import io.doudou.call.CallScope;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Cancelled;
@@ -46,7 +47,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 
@@ -72,9 +72,8 @@ class StreamedCallsTest {
         CALLERS.put(Place.SECURE, caller(tlsServer, "https"));
         CALLERS.put(Place.SECURE_CALLED, caller(tlsServer, "mucps"));
         var backbone = OPENED.add(Backbone.inMemory());
-        OPENED.add(Application.with(Local.settings(Map.of()), backbone)).serve(routes()).start();
-        CALLERS.put(
-                Place.CARRIED, OPENED.add(Application.with(Local.settings(Map.of()), backbone)));
+        OPENED.add(Local.application(backbone)).serve(routes()).start();
+        CALLERS.put(Place.CARRIED, OPENED.add(Local.application(backbone)));
     }
 
     private static Application application(Map<String, String> environment) {
@@ -119,7 +118,7 @@ class StreamedCallsTest {
                         route("Sum", "POST", "/sum", StreamedCallsTest::sum)
                                 .consuming(MediaType.ITEMS))
                 .route(
-                        route("Chat", "POST", "/chat", StreamedCallsTest::chat)
+                        route("Chat", "POST", "/chat", Streams::chat)
                                 .consuming(MediaType.ITEMS)
                                 .producing(MediaType.ITEMS));
     }
@@ -160,30 +159,11 @@ class StreamedCallsTest {
         return Response.items(request, INT, numbers);
     }
 
-    /** Streams its request id once and then nothing; reports when it is closed. */
+    /** Streams the name and the tenant once, and then nothing; reports when it is closed. */
     private static Response endless(Request request) {
         var name = Input.of(request).query("name").required(Scalar.STRING);
-        var never = new CountDownLatch(1);
-        Source<String> one =
-                Source.from(
-                        sink -> {
-                            sink.put(name + " " + CallScope.current().metadata().get("tenant"));
-                            never.await();
-                        });
-        return Response.items(request, TEXT, new CloseReporting<>(one, name));
-    }
-
-    private record CloseReporting<T>(Source<T> source, String name) implements Source<T> {
-        @Override
-        public T next() {
-            return source.next();
-        }
-
-        @Override
-        public void close() {
-            source.close();
-            CLOSED.add(name);
-        }
+        var one = Streams.silentAfter(name + " " + CallScope.current().metadata().get("tenant"));
+        return Response.items(request, TEXT, new CloseReporting<>(one, () -> CLOSED.add(name)));
     }
 
     private static Response sum(Request request) {
@@ -198,11 +178,6 @@ class StreamedCallsTest {
             sum += number;
         }
         return Response.json(INT, sum);
-    }
-
-    private static Response chat(Request request) {
-        var texts = Input.of(request).items("texts", TEXT);
-        return Response.items(request, TEXT, texts.map(text -> "re: " + text));
     }
 
     private static Call count(int to) {
@@ -240,14 +215,7 @@ class StreamedCallsTest {
     @EnumSource
     void eachValueIsAnsweredBeforeTheNextIsSent(Place place) {
         var toSend = new LinkedBlockingQueue<String>();
-        Source<String> requests =
-                Source.from(
-                        sink -> {
-                            for (var next = toSend.take(); !next.isEmpty(); next = toSend.take()) {
-                                sink.put(next);
-                            }
-                        });
-        var call = call("Chat", "POST", "/chat").items("texts", TEXT, requests);
+        var call = call("Chat", "POST", "/chat").items("texts", TEXT, Streams.from(toSend));
         try (var responses = client(place).items(call, TEXT)) {
             for (int i = 0; i < 10; i++) {
                 toSend.add("ping " + i);
@@ -314,14 +282,8 @@ class StreamedCallsTest {
     @ParameterizedTest
     @EnumSource
     void aResponseEndsTheSending(Place place) throws InterruptedException {
-        var never = new CountDownLatch(1);
-        Source<Integer> numbers =
-                Source.from(
-                        sink -> {
-                            sink.put(-1);
-                            never.await();
-                        });
-        assertThatThrownBy(() -> client(place).json(sum(new CloseReporting<>(numbers, "sum")), INT))
+        var numbers = new CloseReporting<>(Streams.silentAfter(-1), () -> CLOSED.add("sum"));
+        assertThatThrownBy(() -> client(place).json(sum(numbers), INT))
                 .isEqualTo(new Fault(409, "number.negative", "A number is negative."));
         awaitClosed("sum");
     }

@@ -1,17 +1,14 @@
 package io.doudou.app;
 
-import static io.doudou.http.Codecs.INT;
 import static io.doudou.http.Codecs.TEXT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.fault.Fault;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
-import io.doudou.stream.Source;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +26,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.IntStream;
 
 /** The bytes of go-micro's streams over HTTP/1.1. */
 @Timeout(60)
@@ -42,32 +38,16 @@ class StreamsByGoMicroTest {
 
     @BeforeAll
     static void start() {
-        service =
-                Application.with(Local.settings(Map.of()).with(HttpOptions.BODY_BYTES_MAX, 10_000L))
-                        .serve(routes())
-                        .start();
+        service = Local.application(Map.of("GDD_HTTP_BODY_BYTES_MAX", "10000"));
+        service.serve(routes()).start();
     }
 
     private static Routes routes() {
         return Routes.of("greeter", StreamsByGoMicroTest.class)
-                .route(Procedures.serverStream("Greeter.Count", StreamsByGoMicroTest::count))
-                .route(Procedures.clientStream("Greeter.Sum", StreamsByGoMicroTest::sum))
+                .route(Procedures.serverStream("Greeter.Count", Streams::count))
+                .route(Procedures.clientStream("Greeter.Sum", Streams::sum))
                 .route(Procedures.bidirectional("Greeter.Chat", StreamsByGoMicroTest::chat))
                 .route(Procedures.clientStream("Greeter.Wait", StreamsByGoMicroTest::await));
-    }
-
-    private static Response count(Request request) {
-        var to = Input.of(request).body("to", INT);
-        return Response.items(
-                request, INT, Source.of(IntStream.rangeClosed(1, to).boxed().toList()));
-    }
-
-    private static Response sum(Request request) {
-        var sum = 0;
-        for (var number : Input.of(request).items("numbers", INT)) {
-            sum += number;
-        }
-        return Response.json(INT, sum);
     }
 
     private static Response chat(Request request) {

@@ -12,25 +12,20 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
-import io.doudou.http.HttpOptions;
-import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Tests the subscriptions of an application from its start to its stop. */
 class SubscriptionsTest {
 
-    @AutoClose private final Application application = Application.with(local());
+    @AutoClose private final Application application = Local.application(Map.of());
     private final LinkedBlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<Delivery> dead = new LinkedBlockingQueue<>();
-
-    private static Settings local() {
-        return Settings.none().with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0);
-    }
 
     @Test
     void aValueThatIsPublishedReachesTheReceiverOfItsTopic() throws Exception {
@@ -114,10 +109,8 @@ class SubscriptionsTest {
 
     @Test
     void overHttpAProgramReceivesItsOwnMessagesThroughItsPort() throws Exception {
-        var settings =
-                local().with(ApplicationOptions.BROKER, "http")
-                        .with(HttpOptions.ROUTE_ROOT_PATH, "/shop");
-        try (var program = Application.with(settings)) {
+        var settings = Map.of("GDD_BROKER", "http", "GDD_ROUTE_ROOT_PATH", "/shop");
+        try (var program = Local.application(settings)) {
             program.subscribe(Listeners.none().json("orders", TEXT, events::add)).start();
             Publisher.json(program.broker(), "orders", TEXT).publish("7");
             assertThat(events.take()).isEqualTo("7");
@@ -126,8 +119,7 @@ class SubscriptionsTest {
 
     @Test
     void anUnknownBrokerIsRefusedAndTheKnownOnesAreListed() {
-        var settings = local().with(ApplicationOptions.BROKER, "pigeon");
-        assertThatThrownBy(() -> Application.with(settings))
+        assertThatThrownBy(() -> Local.application(Map.of("GDD_BROKER", "pigeon")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("there is no broker \"pigeon\" (GDD_BROKER), only ")
                 .hasMessageContaining("memory");

@@ -54,16 +54,9 @@ class VersionsTest {
         var versions = List.of(version("1", invalid.refusing(422)), version("2", invalid));
         var merged = Versions.merged(versions).getFirst();
         assertThat(merged.invalidStatus()).isEqualTo(400);
+        var headers = new FieldList();
         var request =
-                new Request(
-                        "GET",
-                        "/books",
-                        "",
-                        Map.of(),
-                        new FieldList(),
-                        Response.NO_BODY,
-                        "",
-                        "http");
+                new Request("GET", "/books", "", Map.of(), headers, Response.NO_BODY, "", "http");
         assertThatThrownBy(() -> merged.handler().handle(request))
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(422));

@@ -16,7 +16,6 @@ import io.doudou.http.Routes;
 import io.doudou.stream.Source;
 
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,12 +40,7 @@ class WebSocketTest {
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final AtomicLong produced = new AtomicLong();
-    @AutoClose private Application service;
-
-    @BeforeEach
-    void start() {
-        service = start(Map.of());
-    }
+    @AutoClose private final Application service = start(Map.of());
 
     private Application start(Map<String, String> settings) {
         return Local.application(settings).serve(routes()).start();
@@ -55,8 +49,8 @@ class WebSocketTest {
     private Routes routes() {
         return Routes.of("words", WebSocketTest.class)
                 .route(bidirectional("Chat", "/channels/{channel}", this::chat))
-                .route(bidirectional("Echo", "/echo", WebSocketTest::echo))
-                .route(bidirectional("Vanish", "/vanish", WebSocketTest::echo))
+                .route(bidirectional("Echo", "/echo", Streams::echo))
+                .route(bidirectional("Vanish", "/vanish", Streams::echo))
                 .route(
                         Route.of("Gather", "POST", "/gather", WebSocketTest::gather)
                                 .consuming(MediaType.ITEMS))
@@ -101,10 +95,6 @@ class WebSocketTest {
                             events.add("left");
                         });
         return Response.items(request, TEXT, responses);
-    }
-
-    private static Response echo(Request request) {
-        return Response.items(request, TEXT, Input.of(request).items("texts", TEXT));
     }
 
     private static Response gather(Request request) {

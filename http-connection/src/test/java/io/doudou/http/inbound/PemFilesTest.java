@@ -87,9 +87,7 @@ class PemFilesTest {
         curves.initialize(new ECGenParameterSpec("secp256r1"));
         var key = (ECPrivateKey) curves.generateKeyPair().getPrivate();
         // RFC 5915, 3: version 1, the number in 32 octets, the curve in [0].
-        var number = HexFormat.of().parseHex("%064x".formatted(key.getS()));
-        var curve = HexFormat.of().parseHex("a00a06082a8648ce3d030107");
-        var old = HexFormat.of().formatHex(number) + HexFormat.of().formatHex(curve);
+        var old = "%064x".formatted(key.getS()) + "a00a06082a8648ce3d030107";
         var bytes = HexFormat.of().parseHex("3031" + "020101" + "0420" + old);
         var read = (ECPrivateKey) PemFiles.key(file(pem("EC PRIVATE KEY", bytes)));
         assertThat(read.getS()).isEqualTo(key.getS());

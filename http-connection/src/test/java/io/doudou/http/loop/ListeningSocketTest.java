@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,31 +22,23 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 @Timeout(30)
 class ListeningSocketTest {
+    @AutoClose("shutdownGracefully")
+    private final EventLoopGroup loop =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
     @Test
     void aConnectionIsServedThatWaitedInTheKernelWhenThePortWasClosed() throws Exception {
-        var loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        var greeting =
-                new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel accepted) {
-                        accepted.pipeline().addLast(new Greeter());
-                    }
-                };
         var busy = new CountDownLatch(1);
         var go = new CountDownLatch(1);
         try {
             var port =
-                    new ServerBootstrap()
-                            .group(loop)
-                            .channelFactory(ListeningSocket::new)
-                            .childHandler(greeting)
-                            .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                             .sync()
                             .channel();
             loop.submit(
@@ -65,27 +59,25 @@ class ListeningSocketTest {
             }
         } finally {
             go.countDown();
-            loop.shutdownGracefully();
         }
     }
 
     @Test
     void aSocketWhosePortIsTakenIsClosed() throws Exception {
-        var loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var failed =
-                    new ServerBootstrap()
-                            .group(loop)
-                            .channelFactory(ListeningSocket::new)
-                            .childHandler(new Greeter())
-                            .bind(taken.getLocalSocketAddress())
-                            .await();
+            var failed = bind(taken.getLocalSocketAddress()).await();
             assertThat(failed.cause()).isInstanceOf(BindException.class);
             failed.channel().closeFuture().await();
             assertThat(failed.channel().isOpen()).isFalse();
-        } finally {
-            loop.shutdownGracefully();
         }
+    }
+
+    private ChannelFuture bind(SocketAddress address) {
+        return new ServerBootstrap()
+                .group(loop)
+                .channelFactory(ListeningSocket::new)
+                .childHandler(new Greeter())
+                .bind(address);
     }
 
     private static boolean isOpen(InetSocketAddress address) {
@@ -96,6 +88,7 @@ class ListeningSocketTest {
         }
     }
 
+    @ChannelHandler.Sharable
     private static final class Greeter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {

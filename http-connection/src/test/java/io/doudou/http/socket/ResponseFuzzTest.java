@@ -3,12 +3,13 @@ package io.doudou.http.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.doudou.fault.Fault;
 import io.netty.buffer.Unpooled;
 
 import org.junit.jupiter.api.Test;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +52,7 @@ class ResponseFuzzTest {
 
     private static byte[] mutated(Random random) {
         var seed = SEEDS.get(random.nextInt(SEEDS.size()));
-        var bytes = seed.getBytes(StandardCharsets.ISO_8859_1);
+        var bytes = seed.getBytes(ISO_8859_1);
         for (int i = random.nextInt(4); i > 0; i--) {
             var at = random.nextInt(bytes.length);
             switch (random.nextInt(4)) {
@@ -87,9 +88,7 @@ class ResponseFuzzTest {
         } catch (Fault refusal) {
             found.add("refused");
         } catch (RuntimeException unexpected) {
-            fail(
-                    "seed " + seed + ": " + new String(bytes, StandardCharsets.ISO_8859_1),
-                    unexpected);
+            fail("seed " + seed + ": " + new String(bytes, ISO_8859_1), unexpected);
         }
         found.add(body.toString());
         return found;
@@ -104,11 +103,7 @@ class ResponseFuzzTest {
                     assertThat(decoder.status()).isBetween(200, 599);
                     found.add(decoder.status() + " " + decoder.headers());
                 }
-                case CONTENT -> {
-                    var bytes = new byte[decoder.contentBytes()];
-                    in.readBytes(bytes);
-                    body.append(new String(bytes, StandardCharsets.ISO_8859_1));
-                }
+                case CONTENT -> body.append(in.readString(decoder.contentBytes(), ISO_8859_1));
                 case END -> {
                     found.add("complete");
                     return true;

@@ -106,29 +106,19 @@ class HostileNodeTest extends RawNodeTest {
 
     @Test
     void headersHaveASizeLimit() throws IOException {
-        var long1 = "x".repeat(ConnectionInternals.STATUS_LINE_BYTES_MAX);
-        assertThat(failure("HTTP/1.1 200 " + long1))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining("status line is too long");
-        assertThat(
-                        failure(
-                                "HTTP/1.1 200 OK\r\nA: "
-                                        + "x".repeat(ConnectionInternals.HEADER_BYTES_MAX)))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining("larger than 65536 bytes");
-        assertThat(
-                        failure(
-                                "HTTP/1.1 200 OK\r\n"
-                                        + "A: b\r\n"
-                                                .repeat(ConnectionInternals.HEADER_COUNT_MAX + 1)))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining("too many headers");
-        assertThat(
-                        failure(
-                                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n0\r\nA: "
-                                        + "x".repeat(ConnectionInternals.HEADER_BYTES_MAX)))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining("trailers are too large");
+        var ok = "HTTP/1.1 200 OK\r\n";
+        var longReason = "x".repeat(ConnectionInternals.STATUS_LINE_BYTES_MAX);
+        var longHeader = "A: " + "x".repeat(ConnectionInternals.HEADER_BYTES_MAX);
+        var manyHeaders = "A: b\r\n".repeat(ConnectionInternals.HEADER_COUNT_MAX + 1);
+        var emptyBody = "Transfer-Encoding: chunked\r\n\r\n0\r\n";
+        assertMalformed("HTTP/1.1 200 " + longReason, "status line is too long");
+        assertMalformed(ok + longHeader, "larger than 65536 bytes");
+        assertMalformed(ok + manyHeaders, "too many headers");
+        assertMalformed(ok + emptyBody + longHeader, "trailers are too large");
+    }
+
+    private void assertMalformed(String bytes, String why) throws IOException {
+        assertThat(failure(bytes)).isInstanceOf(Malformed.class).hasMessageContaining(why);
     }
 
     @Test
@@ -139,9 +129,7 @@ class HostileNodeTest extends RawNodeTest {
         assertThat(send().status()).isEqualTo(200);
         assertThat(node.connections()).isEqualTo(1);
         node.close();
-        assertThat(failure(interim.repeat(ConnectionInternals.INTERIM_MAX + 1)))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining("interim");
+        assertMalformed(interim.repeat(ConnectionInternals.INTERIM_MAX + 1), "interim");
     }
 
     @Test

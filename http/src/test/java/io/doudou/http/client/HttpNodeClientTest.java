@@ -34,13 +34,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 class HttpNodeClientTest extends RawNodeTest {
@@ -127,31 +127,21 @@ class HttpNodeClientTest extends RawNodeTest {
     }
 
     @Test
-    void noCallIsLostWhileConnectionsAreReplaced() throws IOException, InterruptedException {
+    void noCallIsLostWhileConnectionsAreReplaced() throws IOException {
         var limits =
                 NodeClients.limits(4, Duration.ofSeconds(30), RESPONSE_BYTES_MAX)
                         .withLifetime(new Lifetime(Duration.ofHours(1), 10));
         respond(RawNode.ok("1"));
         client = clients.to(NodeAddress.parse(node.address()), limits);
-        var succeeded = new AtomicInteger();
-        var callers = new ArrayList<Thread>();
-        for (int i = 0; i < 10; i++) {
-            callers.add(Thread.ofVirtual().start(() -> succeeded.addAndGet(calls(200))));
+        var responses = new LinkedBlockingQueue<String>();
+        try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 10; i++) {
+                callers.execute(
+                        () -> Stream.generate(this::get).limit(200).forEach(responses::add));
+            }
         }
-        for (var caller : callers) {
-            caller.join();
-        }
-        assertThat(succeeded).hasValue(10 * 200);
+        assertThat(responses).hasSize(10 * 200).containsOnly("1");
         assertThat(node.connections()).isBetween(10 * 200 / 10, 10 * 200 / 10 + 4);
-    }
-
-    /** How many of so many calls were answered. */
-    private int calls(int count) {
-        int succeeded = 0;
-        for (int i = 0; i < count; i++) {
-            succeeded += get().equals("1") ? 1 : 0;
-        }
-        return succeeded;
     }
 
     @Test

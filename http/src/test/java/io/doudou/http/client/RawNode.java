@@ -1,5 +1,7 @@
 package io.doudou.http.client;
 
+import io.doudou.http.server.RawHttp2;
+
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -230,6 +232,11 @@ public final class RawNode implements AutoCloseable {
             out.flush();
         }
 
+        /** Sends one frame of HTTP/2. */
+        public void sendFrame(int type, int flags, int stream, byte[] payload) throws IOException {
+            send(new RawHttp2.Frame(type, flags, stream, payload).bytes());
+        }
+
         /** Repeats the text until the client closes the connection. */
         void sendUntilClosed(String text, CountDownLatch closed) {
             try {
@@ -239,6 +246,10 @@ public final class RawNode implements AutoCloseable {
             } catch (IOException clientLeft) {
                 closed.countDown();
             }
+        }
+
+        public OutputStream out() {
+            return out;
         }
 
         public InputStream in() {

@@ -44,27 +44,19 @@ class ResponseReaderTest {
                         .with("name", "ann")
                         .withProblems(List.of(new Problem("name", "must be another")));
         var sent = new FaultResponses(504).response(thrown, "/sign/up", "id-1");
-        var content = ((Body.Bytes) sent.body()).content();
+        var content = new NodeResponse.Whole(((Body.Bytes) sent.body()).content());
         var received =
-                new NodeResponse(
-                        "usersvc",
-                        sent.status(),
-                        FieldList.of(sent.headers()),
-                        new NodeResponse.Whole(content));
+                new NodeResponse("usersvc", sent.status(), FieldList.of(sent.headers()), content);
         assertThatThrownBy(() -> ResponseReader.requireSuccess(received)).isEqualTo(thrown);
     }
 
     @Test
     void theTextOfANodeWithoutProblemDocumentsIsTheDetail() {
-        assertThatThrownBy(
-                        () ->
-                                ResponseReader.requireSuccess(
-                                        response(500, "text/plain", "no such book\n")))
+        var text = response(500, "text/plain", "no such book\n");
+        assertThatThrownBy(() -> ResponseReader.requireSuccess(text))
                 .isEqualTo(new Fault(500, "http.500", "no such book"));
-        assertThatThrownBy(
-                        () ->
-                                ResponseReader.requireSuccess(
-                                        response(502, "application/problem+json", "<html>")))
+        var html = response(502, "application/problem+json", "<html>");
+        assertThatThrownBy(() -> ResponseReader.requireSuccess(html))
                 .isEqualTo(new Fault(502, "http.502", "<html>"));
     }
 
@@ -84,12 +76,10 @@ class ResponseReaderTest {
 
     @Test
     void aRedirectIsNotFollowedAndTheMessageSaysWhatToSet() {
+        var headers = FieldList.of("Location", "https://users.example/user");
         var moved =
                 new NodeResponse(
-                        "usersvc at test",
-                        301,
-                        FieldList.of("Location", "https://users.example/user"),
-                        new NodeResponse.Whole(new byte[0]));
+                        "usersvc at test", 301, headers, new NodeResponse.Whole(new byte[0]));
         assertThatThrownBy(() -> ResponseReader.requireSuccess(moved))
                 .isInstanceOf(Malformed.class)
                 .hasMessage(
@@ -101,10 +91,8 @@ class ResponseReaderTest {
     @Test
     void jsonThatDoesNotFitIsMalformed() {
         for (var wrong : List.of("", "null", "\"7\"", "7 8", "99999999999", "{", "<html>")) {
-            assertThatThrownBy(
-                            () ->
-                                    ResponseReader.value(
-                                            response(200, "text/html", wrong), "Get", INT))
+            var response = response(200, "text/html", wrong);
+            assertThatThrownBy(() -> ResponseReader.value(response, "Get", INT))
                     .as(wrong)
                     .isInstanceOf(Malformed.class)
                     .hasMessageContaining("Get of usersvc at test");

@@ -53,25 +53,15 @@ class AdmissionTest {
 
     @Test
     void credentialsAreNoMetadataOfACallWhoseCallerIsKnown() throws Exception {
-        var settings = Settings.none();
+        var ada = Caller.named("ada").withRoles("reader");
         var admission =
-                Admission.of(
-                        List.of(at -> Optional.of(Caller.named("ada").withRoles("reader"))),
-                        settings,
-                        Ticker.system());
+                Admission.of(List.of(at -> Optional.of(ada)), Settings.none(), Ticker.system());
         var filter = admission.of(ROLE, (fault, at) -> Response.noContent());
         var scope = CallScope.NONE.with("Authorization", "Bearer secret").with("tenant", "a");
 
-        var seen =
-                scope.call(
-                        () ->
-                                filter.filter(
-                                        request(),
-                                        at -> {
-                                            var metadata = CallScope.current().metadata();
-                                            return Response.noContent()
-                                                    .with("seen", metadata.toString());
-                                        }));
+        Handler showMetadata =
+                at -> Response.noContent().with("seen", CallScope.current().metadata().toString());
+        var seen = scope.call(() -> filter.filter(request(), showMetadata));
 
         assertThat(seen.headers().first("seen")).contains("{tenant=a}");
     }

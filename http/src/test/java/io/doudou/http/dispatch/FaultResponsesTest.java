@@ -22,6 +22,8 @@ import java.util.logging.Logger;
 class FaultResponsesTest {
 
     private static final String ID = "request-of-fault-responses-test";
+    private static final String WARNING = "WARNING request " + ID + " to /shop failed ";
+    private static final String INFO = "INFO request " + ID + " to /shop failed ";
 
     @AutoClose private final LogLines log = new LogLines(FaultResponses.class);
 
@@ -40,9 +42,8 @@ class FaultResponsesTest {
         var failure = new Unreachable("GetStock of stock at http://10.0.0.5:6060: refused");
         assertThat(logged(of("stock", "http://10.0.0.5:6060", failure)))
                 .containsExactly(
-                        "WARNING request "
-                                + ID
-                                + " to /shop failed with 503 upstream.unreachable"
+                        WARNING
+                                + "with 503 upstream.unreachable"
                                 + " because of stock at http://10.0.0.5:6060:"
                                 + " GetStock of stock at http://10.0.0.5:6060: refused");
     }
@@ -51,10 +52,7 @@ class FaultResponsesTest {
     void aServiceWithoutAnyNodeIsNamed() {
         assertThat(logged(of("stock", "", new Unknown("no node is known"))))
                 .containsExactly(
-                        "WARNING request "
-                                + ID
-                                + " to /shop failed with 502 upstream.unknown"
-                                + " because of stock: no node is known");
+                        WARNING + "with 502 upstream.unknown because of stock: no node is known");
     }
 
     @Test
@@ -62,9 +60,8 @@ class FaultResponsesTest {
         var fault = new Fault(503, "stock.closed", "The stock is counted.");
         assertThat(logged(of("stock", "http://10.0.0.5:6060", fault)))
                 .containsExactly(
-                        "WARNING request "
-                                + ID
-                                + " to /shop failed because of stock at http://10.0.0.5:6060:"
+                        WARNING
+                                + "because of stock at http://10.0.0.5:6060:"
                                 + " 503 stock.closed: The stock is counted.");
     }
 
@@ -72,10 +69,7 @@ class FaultResponsesTest {
     void aRequestThatWasCancelledIsLoggedWithoutAWarning() {
         assertThat(logged(new Cancelled("GetStock of stock: interrupted")))
                 .containsExactly(
-                        "INFO request "
-                                + ID
-                                + " to /shop failed with 504 request.cancelled:"
-                                + " GetStock of stock: interrupted");
+                        INFO + "with 504 request.cancelled: GetStock of stock: interrupted");
     }
 
     @Test

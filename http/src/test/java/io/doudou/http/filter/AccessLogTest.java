@@ -1,5 +1,7 @@
 package io.doudou.http.filter;
 
+import static io.doudou.http.Response.NO_BODY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.call.CallScope;
@@ -67,16 +69,9 @@ class AccessLogTest {
 
     /** Logs a response that takes 1.25 ms. */
     private Response logged(String path, String query, Response response) throws Exception {
+        var headers = FieldList.of();
         var request =
-                new Request(
-                        "GET",
-                        path,
-                        query,
-                        Map.of(),
-                        FieldList.of(),
-                        Response.NO_BODY,
-                        "10.0.0.7",
-                        "http");
+                new Request("GET", path, query, Map.of(), headers, NO_BODY, "10.0.0.7", "http");
         return new AccessLog(ticker, Set.of("api_key"))
                 .filter(
                         request,

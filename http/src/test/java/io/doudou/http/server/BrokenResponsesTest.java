@@ -100,8 +100,7 @@ class BrokenResponsesTest {
         try (var lines = new LogLines(ServerExchange.class);
                 var client = server.connect()) {
             var id = "broken-" + flaw;
-            client.send("GET /sized/" + flaw + " HTTP/1.1\r\nHost: x\r\nX-Request-Id: ");
-            client.send(id + "\r\n\r\n");
+            client.sendGet("/sized/" + flaw, "X-Request-Id: " + id);
             assertThat(client.readHeaders().header("content-length")).isEqualTo("" + SIZE);
             assertThat(client.in().readAllBytes()).hasSizeLessThan(SIZE);
 

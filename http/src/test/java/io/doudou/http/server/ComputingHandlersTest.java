@@ -64,7 +64,7 @@ class ComputingHandlersTest {
 
     @Test
     void otherRequestsAreServedAndBlockedHandlersContinue() throws Exception {
-        var waiting = server.connect().send("GET /ask HTTP/1.1\r\nHost: x\r\n\r\n");
+        var waiting = server.connect().sendGet("/ask");
         assertThat(server.connect().get("/quick").status()).isEqualTo(204);
         computeOnAllCores();
 
@@ -77,7 +77,7 @@ class ComputingHandlersTest {
 
     private void computeOnAllCores() throws Exception {
         for (int i = 0; i < COMPUTING; i++) {
-            computeOn(server);
+            server.connect().sendGet("/compute");
         }
         computing.await();
     }
@@ -93,8 +93,7 @@ class ComputingHandlersTest {
     @Test
     void theTimeLimitOfAHandlerThatComputesEndsAllTheSame() throws Exception {
         var client = server.connect();
-        client.send("GET /compute HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 100\r\n\r\n");
-        assertThat(client.readResponse().status()).isEqualTo(504);
+        assertThat(client.get("/compute", "X-Request-Timeout: 100").status()).isEqualTo(504);
         assertThat(client.get("/quick").status()).isEqualTo(204);
     }
 
@@ -107,11 +106,8 @@ class ComputingHandlersTest {
                         onGet("/quick", request -> Response.noContent()))) {
             var status = 0;
             while (status != 503) {
-                computeOn(small);
-                var client = small.connect();
-
-                client.send("GET /quick HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-                status = client.readResponse().status();
+                small.connect().sendGet("/compute");
+                status = small.connect().get("/quick", "X-Request-Timeout: 50").status();
             }
             isOver = true;
         }
@@ -129,7 +125,7 @@ class ComputingHandlersTest {
             assertThat(client.get("/compute").status()).isEqualTo(204);
             assertThat(client.get("/quick").status()).isEqualTo(204);
             for (int i = 0; i < COMPUTING; i++) {
-                computeOn(loops);
+                loops.connect().sendGet("/compute");
             }
             computing.await();
             for (int i = 0; i < 20; i++) {
@@ -148,9 +144,5 @@ class ComputingHandlersTest {
             return Response.noContent();
         }
         return compute(request);
-    }
-
-    private void computeOn(RunningServer other) throws IOException {
-        other.connect().send("GET /compute HTTP/1.1\r\nHost: x\r\n\r\n");
     }
 }

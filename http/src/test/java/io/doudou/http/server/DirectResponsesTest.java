@@ -9,7 +9,6 @@ import io.doudou.http.Response;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -36,11 +35,11 @@ class DirectResponsesTest {
         try (var server = RunningServer.of(slow, quick);
                 var client = server.connect()) {
             for (int i = 0; i < 100; i++) {
-                client.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
+                client.sendGet("/slow");
                 begun.acquire();
                 // The loop may read the next request before or after the response is sent.
                 mayEnd.release();
-                client.send("GET /quick HTTP/1.1\r\nHost: x\r\n\r\n");
+                client.sendGet("/quick");
                 assertThat(client.readResponse().text()).isEqualTo("slow");
                 assertThat(client.readResponse().text()).isEqualTo("quick");
             }
@@ -55,21 +54,17 @@ class DirectResponsesTest {
             var sent = 0;
             // Until the buffers of the system are full, and the server takes no more requests.
             do {
-                client.send("GET /count?" + sent + " HTTP/1.1\r\nHost: x\r\n\r\n");
+                client.sendGet("/count?" + sent);
                 sent++;
             } while (ended.tryAcquire(500, TimeUnit.MILLISECONDS));
-            readAll(client, sent);
+            for (int i = 0; i < sent; i++) {
+                assertThat(client.readResponse().text()).isEqualTo(i + PADDING);
+            }
         }
     }
 
     private Response counted(String number) {
         ended.release();
         return text(number + PADDING);
-    }
-
-    private static void readAll(RawClient client, int count) throws IOException {
-        for (int i = 0; i < count; i++) {
-            assertThat(client.readResponse().text()).isEqualTo(i + PADDING);
-        }
     }
 }

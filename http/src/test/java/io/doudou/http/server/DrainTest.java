@@ -19,20 +19,12 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.CountDownLatch;
 
 class DrainTest {
 
-    private final CountDownLatch running = new CountDownLatch(1);
-    private final CountDownLatch go = new CountDownLatch(1);
-    private final Route slow =
-            onGet(
-                    "/slow",
-                    request -> {
-                        running.countDown();
-                        go.await();
-                        return RunningServer.text("done");
-                    });
+    private final StuckHandler handler = new StuckHandler();
+    private final Route slow = onGet("/slow", handler);
+    private final Route hello = onGet("/hello", r -> RunningServer.text("hello"));
 
     @Test
     @DisplayName("spec 20.25: a running request finishes, new connections are refused")
@@ -41,12 +33,12 @@ class DrainTest {
                 var idle = server.connect();
                 var busy = server.connect()) {
             idle.get("/nowhere");
-            busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
-            running.await();
+            busy.sendGet("/slow");
+            handler.awaitEntry();
             var drained = server.drain(Duration.ofSeconds(10));
             assertThat(idle.isClosedWith408()).isTrue();
             assertThatThrownBy(server::connect).isInstanceOf(IOException.class);
-            go.countDown();
+            handler.release(RunningServer.text("done"));
             var response = busy.readResponse();
             assertThat(response.text()).isEqualTo("done");
             assertThat(response.header("connection")).isEqualTo("close");
@@ -57,12 +49,11 @@ class DrainTest {
 
     @Test
     void aConnectionOpenedJustBeforeThePortClosesGetsItsFirstResponse() throws Exception {
-        var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var clock = new PausedTicker();
         try (var server = RunningServer.of(clock, Settings.none(), slow, hello);
                 var busy = server.connect()) {
-            busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
-            running.await();
+            busy.sendGet("/slow");
+            handler.awaitEntry();
             server.server.retire();
             try (var fresh = server.connect();
                     var unused = server.connect()) {
@@ -71,7 +62,7 @@ class DrainTest {
                 assertThat(fresh.get("/hello").text()).isEqualTo("hello");
                 clock.resume();
                 assertThat(unused.isClosedWith408()).isTrue();
-                go.countDown();
+                handler.release(RunningServer.text("done"));
                 assertThat(drained.get()).isTrue();
             }
         }
@@ -87,11 +78,10 @@ class DrainTest {
 
     @Test
     void unfinishedHandlersAreInterruptedAfterTheGracePeriod() throws Exception {
-        var handler = new StuckHandler();
         var stuck = onGet("/stuck", handler::respondLate);
         try (var server = RunningServer.of(stuck);
                 var client = server.connect()) {
-            client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
+            client.sendGet("/stuck");
             handler.awaitEntry();
             assertThat(server.drain(Duration.ofMillis(50)).get()).isFalse();
             server.server.close();
@@ -112,18 +102,17 @@ class DrainTest {
     @Test
     void aTakenPortIsNamed() throws IOException {
         try (var server = RunningServer.of(slow)) {
-            var taken = Settings.none().with(HttpOptions.PORT, server.server.port());
+            var taken = Settings.none().with(HttpOptions.PORT, server.port());
             var other = new HttpServer(server.engine, taken, Ticker.system(), server.parts);
             assertThatThrownBy(other::start)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("" + server.server.port());
+                    .hasMessageContaining("" + server.port());
             other.close();
         }
     }
 
     @Test
     void fiveThousandIdleConnectionsDoNotDisturbOtherClients() throws IOException {
-        var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var idle = new ArrayList<RawClient>();
         try (var server = RunningServer.of(new PausedTicker(), Settings.none(), hello)) {
             for (int i = 0; i < 5000; i++) {
@@ -136,7 +125,6 @@ class DrainTest {
 
     @Test
     void connectionsAboveTheLimitAreClosed() throws IOException {
-        var hello = onGet("/hello", r -> RunningServer.text("hello"));
         var settings = Settings.none().with(HttpOptions.CONNECTIONS_MAX, 2);
 
         try (var server = RunningServer.of(settings, hello)) {

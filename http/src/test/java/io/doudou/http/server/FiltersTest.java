@@ -65,20 +65,14 @@ class FiltersTest {
     }
 
     private static Response stream(Request request) {
-        var bytes = LONG_TEXT.getBytes(StandardCharsets.UTF_8);
+        var content = new ByteArrayInputStream(LONG_TEXT.getBytes(StandardCharsets.UTF_8));
         return Response.download(
-                new Download(
-                        "a.txt",
-                        "text/plain",
-                        OptionalLong.empty(),
-                        new ByteArrayInputStream(bytes)));
+                new Download("a.txt", "text/plain", OptionalLong.empty(), content));
     }
 
     private static RawClient.RawResponse get(String path, String... headers) throws IOException {
         try (var client = server.connect()) {
-            var lines = String.join("\r\n", headers) + (headers.length == 0 ? "" : "\r\n");
-            return client.send("GET " + path + " HTTP/1.1\r\nHost: x\r\n" + lines + "\r\n")
-                    .readResponse();
+            return client.get(path, headers);
         }
     }
 
@@ -130,13 +124,9 @@ class FiltersTest {
     @Test
     void theClientsSchemeAndHostBehindTrustedProxiesAreThoseItUsed() throws IOException {
         assertThat(get("/origin").text()).isEqualTo("http://x");
-        assertThat(
-                        get(
-                                        "/origin",
-                                        "X-Forwarded-Proto: https",
-                                        "X-Forwarded-Host: a.example:8443")
-                                .text())
-                .isEqualTo("https://a.example:8443");
+        var forwarded =
+                get("/origin", "X-Forwarded-Proto: https", "X-Forwarded-Host: a.example:8443");
+        assertThat(forwarded.text()).isEqualTo("https://a.example:8443");
         assertThat(get("/origin", "X-Original-Host: b.example").text())
                 .isEqualTo("http://b.example");
         var chain = "X-Forwarded-For: 1.2.3.4, 10.9.8.7";
@@ -167,8 +157,8 @@ class FiltersTest {
         var remote = onGet("/remote", r -> RunningServer.text(r.remoteAddress()));
         try (var other = RunningServer.of(remote);
                 var client = other.connect()) {
-            client.send("GET /remote HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: 1.2.3.4\r\n\r\n");
-            assertThat(client.readResponse().text()).isEqualTo("127.0.0.1");
+            assertThat(client.get("/remote", "X-Forwarded-For: 1.2.3.4").text())
+                    .isEqualTo("127.0.0.1");
         }
     }
 
@@ -224,13 +214,11 @@ class FiltersTest {
     @Test
     void aPreflightListsTheMethodsOfThePath() throws IOException {
         try (var client = server.connect()) {
-            var response =
-                    client.send(
-                                    "OPTIONS /short HTTP/1.1\r\nHost: x\r\n"
-                                            + "Origin: https://shop.example\r\n"
-                                            + "Access-Control-Request-Method: GET\r\n"
-                                            + "Access-Control-Request-Headers: x-a, x-b\r\n\r\n")
-                            .readResponse();
+            client.send(
+                    "OPTIONS /short HTTP/1.1\r\nHost: x\r\nOrigin: https://shop.example\r\n"
+                            + "Access-Control-Request-Method: GET\r\n"
+                            + "Access-Control-Request-Headers: x-a, x-b\r\n\r\n");
+            var response = client.readResponse();
             assertThat(response.status()).isEqualTo(204);
             assertThat(response.header("access-control-allow-methods"))
                     .isEqualTo("GET, HEAD, OPTIONS");
@@ -257,7 +245,7 @@ class FiltersTest {
         var clock = new ManualTicker();
         try (var shortTimeout = RunningServer.of(clock, settings, onGet("/stuck", stuck));
                 var client = shortTimeout.connect()) {
-            client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
+            client.sendGet("/stuck");
             stuck.awaitEntry();
             clock.advance(Duration.ofMillis(101));
             var response = client.readResponse();
@@ -272,8 +260,7 @@ class FiltersTest {
     void theCallerMayShortenItsDeadline() throws IOException {
         try (var longTimeout = RunningServer.of(onGet("/stuck", new StuckHandler()));
                 var client = longTimeout.connect()) {
-            client.send("GET /stuck HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-            assertThat(client.readResponse().status()).isEqualTo(504);
+            assertThat(client.get("/stuck", "X-Request-Timeout: 50").status()).isEqualTo(504);
         }
     }
 }

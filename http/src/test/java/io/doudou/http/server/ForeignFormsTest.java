@@ -6,6 +6,7 @@ import static io.doudou.http.server.RunningServer.onPost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.codec.Scalar;
+import io.doudou.http.Body;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
@@ -69,7 +70,7 @@ class ForeignFormsTest {
     }
 
     private static Response length(Request request) {
-        var body = (io.doudou.http.Body.Bytes) request.body();
+        var body = (Body.Bytes) request.body();
         return RunningServer.text(Integer.toString(body.content().length));
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 
 /**
  * Responses end at exactly the right byte: on a connection that is used again, a client takes any
@@ -125,25 +125,16 @@ class FramingTest {
                 onGet(
                         "/late",
                         request -> {
-                            awaitInterrupt();
+                            new StuckHandler().respondLate(request);
                             return download(OptionalLong.of(100_000), reportingClose(closed));
                         });
         try (var server = RunningServer.of(Settings.none(), late);
                 var client = server.connect()) {
-            client.send("GET /late HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: 50\r\n\r\n");
-            assertThat(client.readResponse().status()).isEqualTo(504);
+            assertThat(client.get("/late", "X-Request-Timeout: 50").status()).isEqualTo(504);
             closed.join();
             // Twice, because the first response may overtake late bytes from the handler.
             assertThat(client.get("/nowhere").statusLine()).isEqualTo("HTTP/1.1 404 Not Found");
             assertThat(client.get("/nowhere").statusLine()).isEqualTo("HTTP/1.1 404 Not Found");
-        }
-    }
-
-    private static void awaitInterrupt() {
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException deadline) {
-            // A handler that responds although it was interrupted.
         }
     }
 
@@ -171,7 +162,6 @@ class FramingTest {
 
     /** Reads 0 bytes now and then, as streams should not. */
     private static final class Hesitant extends InputStream {
-
         private final InputStream in;
         private boolean hesitates;
 

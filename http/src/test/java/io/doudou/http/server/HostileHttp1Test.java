@@ -12,6 +12,7 @@ import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class HostileHttp1Test {
             "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
 
     @AutoClose private static RunningServer server;
+    @AutoClose private RawClient client;
 
     @BeforeAll
     static void start() throws IOException {
@@ -47,16 +49,21 @@ class HostileHttp1Test {
                         onPost("/echo", RunningServer::echo).consuming(MediaType.JSON));
     }
 
+    @BeforeEach
+    void connect() throws IOException {
+        client = server.connect();
+    }
+
     /** Sends a request and another one behind it; the second must not be looked at. */
     private static void assertRefused(String request, int status) throws IOException {
-        try (var client = server.connect()) {
-            var response = client.send(request + GOOD).readResponse();
+        try (var own = server.connect()) {
+            var response = own.send(request + GOOD).readResponse();
             assertThat(response.status()).describedAs(request).isEqualTo(status);
             assertThat(response.statusLine()).startsWith("HTTP/1.1 ");
             assertThat(response.header("connection")).isEqualTo("close");
             assertThat(response.header("content-type")).isEqualTo("application/problem+json");
             assertThat(response.header("x-request-id")).isNotEmpty();
-            assertThat(client.isClosed()).describedAs(request).isTrue();
+            assertThat(own.isClosed()).describedAs(request).isTrue();
         }
     }
 
@@ -75,10 +82,8 @@ class HostileHttp1Test {
     @ParameterizedTest
     @ValueSource(strings = {"a", "a:80", "127.0.0.1:6060", "[::1]:6060", "a-b.c_d.example"})
     void usualHostsAreAccepted(String host) throws IOException {
-        try (var client = server.connect()) {
-            client.send("GET /hello HTTP/1.1\r\nHost: " + host + "\r\n\r\n");
-            assertThat(client.readResponse().status()).isEqualTo(200);
-        }
+        client.send("GET /hello HTTP/1.1\r\nHost: " + host + "\r\n\r\n");
+        assertThat(client.readResponse().status()).isEqualTo(200);
     }
 
     @Test
@@ -131,14 +136,12 @@ class HostileHttp1Test {
 
     @Test
     void goodChunksWithExtensionsAndTrailersAreRead() throws IOException {
-        try (var client = server.connect()) {
-            client.send(
-                    POST
-                            + "Transfer-Encoding: Chunked\r\n\r\n"
-                            + "A;x=y\r\n[1, 2, 3, \r\n02\r\n4]\r\n0\r\nX-Sum: 1\r\n\r\n");
-            assertThat(client.readResponse().text()).isEqualTo("[1, 2, 3, 4]");
-            assertThat(client.get("/hello").status()).isEqualTo(200);
-        }
+        client.send(
+                POST
+                        + "Transfer-Encoding: Chunked\r\n\r\n"
+                        + "A;x=y\r\n[1, 2, 3, \r\n02\r\n4]\r\n0\r\nX-Sum: 1\r\n\r\n");
+        assertThat(client.readResponse().text()).isEqualTo("[1, 2, 3, 4]");
+        assertThat(client.get("/hello").status()).isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -181,47 +184,37 @@ class HostileHttp1Test {
                 "G(T /hello HTTP/1.1|400",
             })
     void aBrokenRequestLineIsRefused(String line, int status) throws IOException {
-        try (var client = server.connect()) {
-            var response = client.send(line + "\r\nHost: x\r\n\r\n").readResponse();
-            assertThat(response.status()).isEqualTo(status);
-            assertThat(response.statusLine()).startsWith("HTTP/1.1 ");
-        }
+        var response = client.send(line + "\r\nHost: x\r\n\r\n").readResponse();
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.statusLine()).startsWith("HTTP/1.1 ");
     }
 
     @Test
     void aTargetMayBeAWholeUrl() throws IOException {
-        try (var client = server.connect()) {
-            assertThat(client.get("http://example.com/hello?a=b").status()).isEqualTo(200);
-            assertThat(client.get("/hello").status()).isEqualTo(200);
-        }
+        assertThat(client.get("http://example.com/hello?a=b").status()).isEqualTo(200);
+        assertThat(client.get("/hello").status()).isEqualTo(200);
     }
 
     @Test
     void connectionIsAList() throws IOException {
-        try (var client = server.connect()) {
-            client.send("GET /hello HTTP/1.1\r\nHost: x\r\nConnection: keep-alive, close\r\n\r\n");
-            assertThat(client.readResponse().header("connection")).isEqualTo("close");
-            assertThat(client.isClosed()).isTrue();
-        }
+        client.send("GET /hello HTTP/1.1\r\nHost: x\r\nConnection: keep-alive, close\r\n\r\n");
+        assertThat(client.readResponse().header("connection")).isEqualTo("close");
+        assertThat(client.isClosed()).isTrue();
     }
 
     @Test
     void http10IsClosedUnlessItAsksToStay() throws IOException {
-        try (var client = server.connect()) {
-            client.send("GET /hello HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            assertThat(client.readResponse().header("connection")).isEqualTo("keep-alive");
-            client.send("GET /hello HTTP/1.0\r\n\r\n");
-            assertThat(client.readResponse().header("connection")).isEqualTo("close");
-            assertThat(client.isClosed()).isTrue();
-        }
+        client.send("GET /hello HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
+        assertThat(client.readResponse().header("connection")).isEqualTo("keep-alive");
+        client.send("GET /hello HTTP/1.0\r\n\r\n");
+        assertThat(client.readResponse().header("connection")).isEqualTo("close");
+        assertThat(client.isClosed()).isTrue();
     }
 
     @Test
     void oneEmptyLineBeforeARequestIsSkipped() throws IOException {
-        try (var client = server.connect()) {
-            assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
-            assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
-        }
+        assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
+        assertThat(client.send("\r\n" + GOOD).readResponse().status()).isEqualTo(200);
         assertRefused("\r\n\r\n", 400);
     }
 
@@ -242,31 +235,25 @@ class HostileHttp1Test {
     @Test
     void aBodyAboveTheLimitIsRefusedBeforeItIsSent() throws IOException {
         var headers = POST + "Expect: 100-continue\r\nContent-Length: ";
-        try (var client = server.connect()) {
-            var response = client.send(headers + "1001\r\n\r\n").readResponse();
-            assertThat(response.status()).isEqualTo(413);
-            assertThat(client.isClosed()).isTrue();
-        }
-        try (var client = server.connect()) {
-            assertThat(client.send(headers + "3\r\n\r\n").readResponse().status()).isEqualTo(100);
-            assertThat(client.send("[1]").readResponse().text()).isEqualTo("[1]");
-            assertThat(client.get("/hello").status()).isEqualTo(200);
-        }
+        var response = client.send(headers + "1001\r\n\r\n").readResponse();
+        assertThat(response.status()).isEqualTo(413);
+        assertThat(client.isClosed()).isTrue();
+        client = server.connect();
+        assertThat(client.send(headers + "3\r\n\r\n").readResponse().status()).isEqualTo(100);
+        assertThat(client.send("[1]").readResponse().text()).isEqualTo("[1]");
+        assertThat(client.get("/hello").status()).isEqualTo(200);
     }
 
     @Test
     void noContinueForARequestThatIsRefusedAnyway() throws IOException {
         var rest = "\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n";
-        try (var client = server.connect()) {
-            client.send("POST /nowhere HTTP/1.1\r\nHost: x" + rest);
-            assertThat(client.readResponse().status()).isEqualTo(404);
-            assertThat(client.isClosed()).isTrue();
-        }
-        try (var client = server.connect()) {
-            client.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain" + rest);
-            assertThat(client.readResponse().status()).isEqualTo(415);
-            assertThat(client.isClosed()).isTrue();
-        }
+        client.send("POST /nowhere HTTP/1.1\r\nHost: x" + rest);
+        assertThat(client.readResponse().status()).isEqualTo(404);
+        assertThat(client.isClosed()).isTrue();
+        client = server.connect();
+        client.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain" + rest);
+        assertThat(client.readResponse().status()).isEqualTo(415);
+        assertThat(client.isClosed()).isTrue();
         assertRefused("POST /echo HTTP/1.1\r\nHost: x\r\nExpect: 200-ok\r\n\r\n", 417);
     }
 
@@ -287,49 +274,41 @@ class HostileHttp1Test {
 
     @Test
     void aSmallUnreadBodyIsDiscarded() throws IOException {
-        try (var client = server.connect()) {
-            var request = "GET /hello HTTP/1.1\r\nHost: x\r\nContent-Length: 7\r\n\r\nignored";
-            assertThat(client.send(request + GOOD).readResponse().status()).isEqualTo(200);
-            assertThat(client.readResponse().status()).isEqualTo(200);
-            assertThat(client.post("/nowhere", "text/plain", "x").status()).isEqualTo(404);
-            assertThat(client.get("/hello").status()).isEqualTo(200);
-        }
+        var request = "GET /hello HTTP/1.1\r\nHost: x\r\nContent-Length: 7\r\n\r\nignored";
+        assertThat(client.send(request + GOOD).readResponse().status()).isEqualTo(200);
+        assertThat(client.readResponse().status()).isEqualTo(200);
+        assertThat(client.post("/nowhere", "text/plain", "x").status()).isEqualTo(404);
+        assertThat(client.get("/hello").status()).isEqualTo(200);
     }
 
     @Test
     void pipelinedRequestsAreAnsweredInOrder() throws IOException {
-        try (var client = server.connect()) {
-            var post = POST + "Content-Length: 1\r\n\r\n";
-            var all = new StringBuilder();
-            for (int i = 0; i < 100; i++) {
-                all.append(post).append(i % 10).append(GOOD);
-            }
-            client.send(all.toString());
-            for (int i = 0; i < 100; i++) {
-                assertThat(client.readResponse().text()).isEqualTo("" + i % 10);
-                assertThat(client.readResponse().text()).isEqualTo("hello");
-            }
+        var post = POST + "Content-Length: 1\r\n\r\n";
+        var all = new StringBuilder();
+        for (int i = 0; i < 100; i++) {
+            all.append(post).append(i % 10).append(GOOD);
+        }
+        client.send(all.toString());
+        for (int i = 0; i < 100; i++) {
+            assertThat(client.readResponse().text()).isEqualTo("" + i % 10);
+            assertThat(client.readResponse().text()).isEqualTo("hello");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/%", "/%zz", "/%a", "/hello%", "/hello/%ff", "/x%00", "/%c0%af"})
     void brokenPercentEncodingIsRefused(String target) throws IOException {
-        try (var client = server.connect()) {
-            var response = client.get(target);
-            assertThat(response.status()).isEqualTo(400);
-            assertThat(response.text()).contains("encoding.broken");
-        }
+        var response = client.get(target);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.text()).contains("encoding.broken");
     }
 
     @Test
     void aRequestMayComeByteByByte() throws IOException {
-        try (var client = server.connect()) {
-            for (var octet : GOOD.toCharArray()) {
-                client.send("" + octet);
-            }
-            assertThat(client.readResponse().status()).isEqualTo(200);
+        for (var octet : GOOD.toCharArray()) {
+            client.send("" + octet);
         }
+        assertThat(client.readResponse().status()).isEqualTo(200);
     }
 
     @Test
@@ -368,12 +347,12 @@ class HostileHttp1Test {
         var echo = onPost("/echo", RunningServer::echo);
         var length = 1_000_000;
         try (var shortTimeout = RunningServer.of(settings, echo.consuming(MediaType.JSON));
-                var client = shortTimeout.connect()) {
-            client.send(POST + "Content-Length: " + length + "\r\n\r\n");
-            for (int i = 0; i < length && client.in().available() == 0; i++) {
-                client.send("1");
+                var slow = shortTimeout.connect()) {
+            slow.send(POST + "Content-Length: " + length + "\r\n\r\n");
+            for (int i = 0; i < length && slow.in().available() == 0; i++) {
+                slow.send("1");
             }
-            assertThat(client.readResponse().status()).isEqualTo(408);
+            assertThat(slow.readResponse().status()).isEqualTo(408);
         }
     }
 }

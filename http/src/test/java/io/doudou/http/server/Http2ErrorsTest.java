@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HexFormat;
 import java.util.OptionalLong;
 
 /**
@@ -63,10 +62,6 @@ class Http2ErrorsTest {
         };
     }
 
-    private void frame(int type, int flags, int stream, String hex) throws IOException {
-        client.frame(type, flags, stream, HexFormat.of().parseHex(hex));
-    }
-
     /** Expects that a stream is reset, and that the next request on the connection is answered. */
     private void expectReset(int stream, Http2Error error) throws IOException {
         var reset = client.next(RawHttp2.RST_STREAM);
@@ -83,40 +78,35 @@ class Http2ErrorsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "DATA on a stream that is not open, 0 0 1 00, PROTOCOL_ERROR",
-        "WINDOW_UPDATE of 3 bytes, 8 0 0 000001, FRAME_SIZE_ERROR",
-        "WINDOW_UPDATE of 0, 8 0 0 00000000, PROTOCOL_ERROR",
-        "a window above 2^31-1, 8 0 0 7fffffff, FLOW_CONTROL_ERROR",
-        "headers that are not compressed as HPACK, 1 5 1 ff, COMPRESSION_ERROR"
+        "DATA on a stream that is not open, 0, 0, 1, 00, PROTOCOL_ERROR",
+        "WINDOW_UPDATE of 3 bytes, 8, 0, 0, 000001, FRAME_SIZE_ERROR",
+        "WINDOW_UPDATE of 0, 8, 0, 0, 00000000, PROTOCOL_ERROR",
+        "a window above 2^31-1, 8, 0, 0, 7fffffff, FLOW_CONTROL_ERROR",
+        "headers that are not compressed as HPACK, 1, 5, 1, ff, COMPRESSION_ERROR"
     })
-    void aConnectionEndsWithTheErrorOfItsClient(String mistake, String frame, Http2Error error)
+    void aConnectionEndsWithTheErrorOfItsClient(
+            String mistake, int type, int flags, int stream, String payload, Http2Error error)
             throws IOException {
-        var parts = frame.split(" ");
-        frame(
-                Integer.parseInt(parts[0]),
-                Integer.parseInt(parts[1]),
-                Integer.parseInt(parts[2]),
-                parts[3]);
+        client.frame(type, flags, stream, payload);
         expectEnd(error);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "PRIORITY of 4 bytes, 2 0 00000000, FRAME_SIZE_ERROR",
-        "PRIORITY that depends on itself, 2 0 0000000100, PROTOCOL_ERROR",
-        "WINDOW_UPDATE of 0, 8 0 00000000, PROTOCOL_ERROR",
-        "a second HEADERS that does not end the request, 1 4 '', PROTOCOL_ERROR",
-        "trailers with a pseudo-header, 1 5 82, PROTOCOL_ERROR",
-        "a body that is longer than its content-length, 0 1 0000000000, PROTOCOL_ERROR",
-        "a body that is shorter than its content-length, 0 1 '', PROTOCOL_ERROR"
+        "PRIORITY of 4 bytes, 2, 0, 00000000, FRAME_SIZE_ERROR",
+        "PRIORITY that depends on itself, 2, 0, 0000000100, PROTOCOL_ERROR",
+        "WINDOW_UPDATE of 0, 8, 0, 00000000, PROTOCOL_ERROR",
+        "a second HEADERS that does not end the request, 1, 4, '', PROTOCOL_ERROR",
+        "trailers with a pseudo-header, 1, 5, 82, PROTOCOL_ERROR",
+        "a body that is longer than its content-length, 0, 1, 0000000000, PROTOCOL_ERROR",
+        "a body that is shorter than its content-length, 0, 1, '', PROTOCOL_ERROR"
     })
-    void aStreamIsResetWithTheErrorOfItsClient(String mistake, String frame, Http2Error error)
+    void aStreamIsResetWithTheErrorOfItsClient(
+            String mistake, int type, int flags, String payload, Http2Error error)
             throws IOException {
         client.post(
                 1, 0, "/count", "content-type", "application/octet-stream", "content-length", "4");
-        var parts = frame.split(" ");
-        var hex = parts[2].equals("''") ? "" : parts[2];
-        frame(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), 1, hex);
+        client.frame(type, flags, 1, payload);
         expectReset(1, error);
     }
 
@@ -129,7 +119,7 @@ class Http2ErrorsTest {
     @Test
     void framesAfterTheEndOfARequestResetItsStream() throws IOException {
         client.get(1, "/hello");
-        frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, "00");
+        client.frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, "00");
         expectReset(1, Http2Error.STREAM_CLOSED);
         client.get(5, "/hello");
         client.request(5, RawHttp2.END_STREAM, "x-sum", "1");
@@ -183,9 +173,9 @@ class Http2ErrorsTest {
         try (var streams = new LogLines(Http2Stream.class);
                 var connections = new LogLines(Http2Causes.class)) {
             client.get(1, "/hello");
-            frame(RawHttp2.DATA, 0, 1, "00");
+            client.frame(RawHttp2.DATA, 0, 1, "00");
             expectReset(1, Http2Error.STREAM_CLOSED);
-            frame(8, 0, 0, "00000000");
+            client.frame(8, 0, 0, "00000000");
             expectEnd(Http2Error.PROTOCOL_ERROR);
             assertThat(streams.with("SEVERE")).isEmpty();
             assertThat(connections.with("SEVERE")).isEmpty();

@@ -5,10 +5,9 @@ import static io.doudou.http.server.RunningServer.onPost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Body;
+import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
-import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Zeros;
@@ -38,6 +37,7 @@ class Http2SlowReadersTest {
     private static final int CONNECTIONS = 4;
     private static final int STREAMS = 90;
     private static final int UPLOADS = 40;
+    private static final String INITIAL_WINDOW_SIZE = "0004";
 
     /** Bytes that were read from all bodies. */
     private final LongAdder produced = new LongAdder();
@@ -69,8 +69,8 @@ class Http2SlowReadersTest {
 
     /** Sets the client's initial flow-control window for streams. */
     private static void windows(RawHttp2 client, int bytes) throws IOException {
-        var initialWindowSize = "0004" + HexFormat.of().toHexDigits(bytes);
-        client.frame(RawHttp2.SETTINGS, 0, 0, HexFormat.of().parseHex(initialWindowSize));
+        client.frame(
+                RawHttp2.SETTINGS, 0, 0, INITIAL_WINDOW_SIZE + HexFormat.of().toHexDigits(bytes));
     }
 
     private static void getAll(RawHttp2 client) throws IOException {
@@ -101,8 +101,7 @@ class Http2SlowReadersTest {
     }
 
     private static void open(RawHttp2 client, int stream, int bytes) throws IOException {
-        var hex = HexFormat.of().toHexDigits(bytes);
-        client.frame(RawHttp2.WINDOW_UPDATE, 0, stream, HexFormat.of().parseHex(hex));
+        client.frame(RawHttp2.WINDOW_UPDATE, 0, stream, HexFormat.of().toHexDigits(bytes));
     }
 
     @Test
@@ -151,14 +150,12 @@ class Http2SlowReadersTest {
         var bytesMax = 1L << 20;
         var settings = Settings.none().with(HttpOptions.MEMORY_BYTES_MAX, bytesMax);
         var waiting = new CountDownLatch(1);
-        var upload =
-                onPost(
-                                "/large",
-                                request -> {
-                                    waiting.await();
-                                    return received(request);
-                                })
-                        .consuming(MediaType.OCTETS);
+        Handler late =
+                request -> {
+                    waiting.await();
+                    return RunningServer.count(request);
+                };
+        var upload = onPost("/large", late).consuming(MediaType.OCTETS);
         try (var server = RunningServer.of(settings, upload);
                 var client = new RawHttp2(server.port())) {
             for (int stream = 1; stream < 2 * UPLOADS; stream += 2) {
@@ -177,24 +174,12 @@ class Http2SlowReadersTest {
 
     /** Sends as much as the server takes on a stream of which nothing is read. */
     private static void upload(RawHttp2 client, int stream) throws IOException {
-        client.post(
-                stream,
-                0,
-                "/large",
-                "content-type",
-                "application/octet-stream",
-                "content-length",
-                "" + WINDOW);
+        var type = "application/octet-stream";
+        client.post(stream, 0, "/large", "content-type", type, "content-length", "" + WINDOW);
         for (int sent = 0; sent < WINDOW; sent += FRAME_BYTES) {
             var isLast = sent + FRAME_BYTES >= WINDOW;
             var piece = new byte[Math.min(FRAME_BYTES, WINDOW - sent)];
             client.frame(RawHttp2.DATA, isLast ? RawHttp2.END_STREAM : 0, stream, piece);
-        }
-    }
-
-    private static Response received(Request request) throws IOException {
-        try (var in = ((Body.Stream) request.body()).content()) {
-            return RunningServer.text("all " + in.readAllBytes().length);
         }
     }
 

@@ -7,12 +7,10 @@ import static io.doudou.http.server.RunningServer.onPost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.http.Body;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.NodeKeys;
 import io.doudou.http.PausedTicker;
-import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.StuckHandler;
@@ -37,7 +35,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 
 /** Tests HTTP/2 with and without TLS, including hostile clients. */
 class Http2Test {
@@ -64,19 +61,12 @@ class Http2Test {
             onPost("/echo", RunningServer::echo).consuming(MediaType.JSON),
             onGet("/large", r -> Response.of(200, "x/y", LARGE)),
             onGet("/stream", r -> download(OptionalLong.empty(), new ByteArrayInputStream(LARGE))),
-            onPost("/count", Http2Test::count).consuming(MediaType.OCTETS),
+            onPost("/count", RunningServer::count).consuming(MediaType.OCTETS),
         };
     }
 
-    private static Response count(Request request) throws IOException {
-        try (var in = ((Body.Stream) request.body()).content()) {
-            return RunningServer.text("" + in.readAllBytes().length);
-        }
-    }
-
     private static HttpRequest.Builder to(String path) {
-        return HttpRequest.newBuilder(
-                URI.create("https://localhost:" + server.server.port() + path));
+        return HttpRequest.newBuilder(URI.create("https://localhost:" + server.port() + path));
     }
 
     @Test
@@ -87,7 +77,7 @@ class Http2Test {
         assertThat(response.headers().firstValue("date")).isPresent();
         assertThat(response.headers().firstValue("x-request-id")).isPresent();
         var host = http2.send(to("/host").build(), BodyHandlers.ofString());
-        assertThat(host.body()).isEqualTo("localhost:" + server.server.port());
+        assertThat(host.body()).isEqualTo("localhost:" + server.port());
         assertThat(server.server.address()).startsWith("https://127.0.0.1:");
     }
 
@@ -128,7 +118,8 @@ class Http2Test {
                         .header("Content-Type", "application/octet-stream")
                         .POST(HttpRequest.BodyPublishers.ofByteArray(LARGE))
                         .build();
-        assertThat(http2.send(upload, BodyHandlers.ofString()).body()).isEqualTo("" + LARGE.length);
+        assertThat(http2.send(upload, BodyHandlers.ofString()).body())
+                .isEqualTo("all " + LARGE.length);
     }
 
     @Test
@@ -278,23 +269,14 @@ class Http2Test {
 
     @Test
     void drainingSendsGoAway() throws Exception {
-        var running = new CountDownLatch(1);
-        var go = new CountDownLatch(1);
-        var slow =
-                onGet(
-                        "/slow",
-                        request -> {
-                            running.countDown();
-                            go.await();
-                            return RunningServer.text("done");
-                        });
-        try (var plain = RunningServer.of(slow);
+        var handler = new StuckHandler();
+        try (var plain = RunningServer.of(onGet("/slow", handler));
                 var client = plain.connectHttp2()) {
             client.get(1, "/slow");
-            running.await();
+            handler.awaitEntry();
             var drained = plain.drain(Duration.ofSeconds(10));
             assertThat(client.next(RawHttp2.GOAWAY).code()).isZero();
-            go.countDown();
+            handler.release(RunningServer.text("done"));
             assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("done");
             assertThat(drained.get()).isTrue();
             assertThat(client.isClosed()).isTrue();

@@ -89,7 +89,7 @@ class HttpServerTest {
                 var other = RunningServer.of();
                 var client = other.connect()) {
             other.server.replaceParts(other.parts.with(null)); // Makes routing throw.
-            client.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
+            client.sendGet("/hello");
             assertThat(client.isClosed()).isTrue();
 
             var line = lines.await("127.0.0.1");

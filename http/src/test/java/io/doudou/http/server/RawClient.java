@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A client that sends exactly the given bytes and reads raw responses. */
 final class RawClient implements AutoCloseable {
@@ -48,21 +50,22 @@ final class RawClient implements AutoCloseable {
     }
 
     /** A GET on a connection that stays open. */
-    RawResponse get(String target) throws IOException {
-        return send("GET " + target + " HTTP/1.1\r\nHost: x\r\n\r\n").readResponse();
+    RawResponse get(String target, String... headers) throws IOException {
+        return sendGet(target, headers).readResponse();
+    }
+
+    /** Sends a GET with header lines such as {@code Accept: text/html}, and does not wait. */
+    RawClient sendGet(String target, String... headers) throws IOException {
+        var lines = Stream.of(headers).map(line -> line + "\r\n").collect(Collectors.joining());
+        return send("GET " + target + " HTTP/1.1\r\nHost: x\r\n" + lines + "\r\n");
     }
 
     /** A POST on a connection that stays open. */
     RawResponse post(String target, String contentType, String body) throws IOException {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         send(
-                "POST "
-                        + target
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: "
-                        + contentType
-                        + "\r\nContent-Length: "
-                        + bytes.length
-                        + "\r\n\r\n");
+                "POST %s HTTP/1.1\r\nHost: x\r\nContent-Type: %s\r\nContent-Length: %s\r\n\r\n"
+                        .formatted(target, contentType, bytes.length));
         return send(bytes).readResponse();
     }
 

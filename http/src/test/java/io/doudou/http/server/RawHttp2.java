@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -71,6 +72,11 @@ public final class RawHttp2 implements AutoCloseable {
     public RawHttp2 frame(int type, int flags, int stream, byte[] payload) throws IOException {
         client.send(new Frame(type, flags, stream, payload).bytes());
         return this;
+    }
+
+    /** Sends one frame whose payload is given in hexadecimal digits; blanks are ignored. */
+    public RawHttp2 frame(int type, int flags, int stream, String hex) throws IOException {
+        return frame(type, flags, stream, HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 
     /** A request without a body. */

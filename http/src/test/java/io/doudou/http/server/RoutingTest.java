@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.util.List;
 
 class RoutingTest {
 
@@ -168,29 +169,21 @@ class RoutingTest {
 
     @Test
     void anUnacceptableResponseTypeIsRefused() throws IOException {
-        var request = "GET /api/v1/json HTTP/1.1\r\nHost: x\r\nAccept: ";
         try (var client = server.connect()) {
-            assertThat(client.send(request + "text/html\r\n\r\n").readResponse().status())
-                    .isEqualTo(406);
-            assertThat(
-                            client.send(request + "application/json;q=0\r\n\r\n")
-                                    .readResponse()
-                                    .status())
-                    .isEqualTo(406);
-            for (var good : new String[] {"*/*", "application/*", "text/html, */*;q=0.1"}) {
-                assertThat(client.send(request + good + "\r\n\r\n").readResponse().status())
-                        .isEqualTo(200);
+            for (var bad : List.of("text/html", "application/json;q=0")) {
+                assertThat(client.get("/api/v1/json", "Accept: " + bad).status()).isEqualTo(406);
+            }
+            for (var good : List.of("*/*", "application/*", "text/html, */*;q=0.1")) {
+                assertThat(client.get("/api/v1/json", "Accept: " + good).status()).isEqualTo(200);
             }
         }
     }
 
     @Test
     void twoRoutesAtOneVerbAndPathAreAMistake() {
-        assertThatThrownBy(
-                        () ->
-                                RunningServer.of(
-                                        textRoute("GET", "/a/{x}", "one"),
-                                        textRoute("GET", "/a/{y}", "two")))
+        var one = textRoute("GET", "/a/{x}", "one");
+        var two = textRoute("GET", "/a/{y}", "two");
+        assertThatThrownBy(() -> RunningServer.of(one, two))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("GET /a/{y}");
     }

@@ -25,6 +25,7 @@ import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,50 +47,35 @@ public final class RunningServer implements AutoCloseable {
             Settings settings,
             List<Route> routes,
             ErrorForms errors,
-            UnaryOperator<ServerParts> change)
-            throws IOException {
-        this(settings, routes, errors, change, Ticker.system());
-    }
-
-    private RunningServer(
-            Settings settings,
-            List<Route> routes,
-            ErrorForms errors,
             UnaryOperator<ServerParts> change,
             Ticker clock)
             throws IOException {
+        var local =
+                TestedThreads.in(settings)
+                        .with(HttpOptions.HOST, "127.0.0.1")
+                        .with(HttpOptions.PORT, 0);
         var plain = FilterSettings.of(List.of(), List.of());
         var around =
                 new FilterSettings(
                         plain.outer(), plain.inner(), plain.tracing(), plain.admission(), errors);
-        parts = change.apply(ServerParts.of(settings, Ticker.system(), routes, around));
-        server = new HttpServer(engine, settings, clock, parts);
+        parts = change.apply(ServerParts.of(local, Ticker.system(), routes, around));
+        server = new HttpServer(engine, local, clock, parts);
         server.start();
     }
 
     /** With all limits at their defaults but for {@code settings}. */
     static RunningServer of(Settings settings, Route... routes) throws IOException {
-        return new RunningServer(local(settings), List.of(routes), ErrorForms.NONE, parts -> parts);
+        return of(Ticker.system(), settings, routes);
     }
 
     /** A server whose connections measure their timeouts with {@code clock}. */
     static RunningServer of(Ticker clock, Settings settings, Route... routes) throws IOException {
-        return new RunningServer(
-                local(settings), List.of(routes), ErrorForms.NONE, parts -> parts, clock);
-    }
-
-    private static Settings local(Settings settings) {
-        return TestedThreads.in(settings)
-                .with(HttpOptions.HOST, "127.0.0.1")
-                .with(HttpOptions.PORT, 0);
+        return new RunningServer(settings, List.of(routes), ErrorForms.NONE, parts -> parts, clock);
     }
 
     /** A server whose handlers run on {@code threads}. */
     static RunningServer on(HandlerThreads threads, Route... routes) throws IOException {
-        return new RunningServer(
-                local(Settings.none()),
-                List.of(routes),
-                ErrorForms.NONE,
+        UnaryOperator<ServerParts> withThreads =
                 parts ->
                         new ServerParts(
                                 parts.dispatcher(),
@@ -99,7 +85,9 @@ public final class RunningServer implements AutoCloseable {
                                 parts.ids(),
                                 parts.faults(),
                                 parts.budget(),
-                                parts.bodies()));
+                                parts.bodies());
+        return new RunningServer(
+                Settings.none(), List.of(routes), ErrorForms.NONE, withThreads, Ticker.system());
     }
 
     static RunningServer of(Route... routes) throws IOException {
@@ -108,12 +96,8 @@ public final class RunningServer implements AutoCloseable {
 
     /** A server whose error responses have the given format. */
     static RunningServer of(Ticker clock, ErrorForm<?> form, Route... routes) throws IOException {
-        return new RunningServer(
-                local(Settings.none()),
-                List.of(routes),
-                new ErrorForms(Map.of(), form),
-                parts -> parts,
-                clock);
+        var errors = new ErrorForms(Map.of(), form);
+        return new RunningServer(Settings.none(), List.of(routes), errors, parts -> parts, clock);
     }
 
     /** Opens a connection, which is closed with this server at the latest. */
@@ -121,7 +105,7 @@ public final class RunningServer implements AutoCloseable {
         return clients.add(new RawClient(port()));
     }
 
-    /** The same for HTTP/2. */
+    /** Like {@link #connect}, for HTTP/2. */
     RawHttp2 connectHttp2() throws IOException {
         return clients.add(new RawHttp2(port()));
     }
@@ -181,6 +165,13 @@ public final class RunningServer implements AutoCloseable {
     /** Responds with the JSON body of the request. */
     static Response echo(Request request) {
         return Response.of(200, "application/json", ((Body.Bytes) request.body()).content());
+    }
+
+    /** Reads a streamed body as it arrives, and responds with its length: {@code all 1024}. */
+    static Response count(Request request) throws IOException {
+        try (var in = ((Body.Stream) request.body()).content()) {
+            return text("all " + in.transferTo(OutputStream.nullOutputStream()));
+        }
     }
 
     /** A download; without a size it is sent in chunks. */

@@ -49,7 +49,7 @@ class SlowReadersTest {
     @Test
     void aStalledDownloadHoldsAtMost16Kilobytes() throws IOException {
         try (var clients = new Opened();
-                var server = RunningServer.of(download("/large"))) {
+                var server = RunningServer.of(download())) {
             // The first clients also allocate shared memory, such as buffer pools.
             stall(server, CLIENTS / 2, clients);
             var before = UsedMemory.now();
@@ -96,7 +96,7 @@ class SlowReadersTest {
         try (var server = RunningServer.of(settings, large, small);
                 var slow = server.connect();
                 var other = server.connect()) {
-            slow.send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+            slow.sendGet("/large");
             assertThat(slow.readHeaders().status()).isEqualTo(200);
 
             assertThat(other.get("/large").status()).isEqualTo(503);
@@ -109,7 +109,7 @@ class SlowReadersTest {
         }
     }
 
-    private Route download(String path) {
-        return onGet(path, r -> new Zeros(LARGE, produced).download());
+    private Route download() {
+        return onGet("/large", r -> new Zeros(LARGE, produced).download());
     }
 }

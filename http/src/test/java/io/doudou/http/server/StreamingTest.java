@@ -7,7 +7,7 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Body;
+import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Request;
@@ -20,13 +20,13 @@ import io.doudou.service.Download;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,6 +40,7 @@ class StreamingTest {
     private static final long MIB = 1L << 20;
 
     @AutoClose private static RunningServer server;
+    @AutoClose private RawClient client;
 
     @BeforeAll
     static void start() throws IOException {
@@ -52,10 +53,15 @@ class StreamingTest {
                         onGet("/unknown", r -> zeros(OptionalLong.empty(), 10)),
                         onGet("/empty", r -> zeros(OptionalLong.of(0), 0)),
                         onGet("/name", StreamingTest::named),
-                        onPost("/upload", StreamingTest::count).consuming(MediaType.MULTIPART),
-                        onPost("/raw", StreamingTest::count).consuming(MediaType.OCTETS),
+                        onPost("/upload", RunningServer::count).consuming(MediaType.MULTIPART),
+                        onPost("/raw", RunningServer::count).consuming(MediaType.OCTETS),
                         onPost("/early", r -> RunningServer.text("enough"))
                                 .consuming(MediaType.OCTETS));
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        client = server.connect();
     }
 
     private static Response zeros(OptionalLong size, long count) {
@@ -82,136 +88,109 @@ class StreamingTest {
         return Response.download(Download.of(name, "text/plain", new byte[] {'x'}));
     }
 
-    /** Reads the body as it comes and answers with its length. */
-    private static Response count(Request request) throws IOException {
-        try (var in = ((Body.Stream) request.body()).content()) {
-            return RunningServer.text("" + in.transferTo(OutputStream.nullOutputStream()));
-        }
-    }
-
     @Test
     @DisplayName("spec 20.14: a download of 1 GiB takes constant memory, also for a slow reader")
     void aLargeDownloadTakesConstantMemory() throws IOException {
-        try (var client = server.connect()) {
-            var before = UsedMemory.heap();
-            client.send("GET /gib HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
-            var left = GIB;
-            var piece = new byte[1 << 20];
-            while (left > 0) {
-                left -= client.in().readNBytes(piece, 0, (int) Math.min(left, piece.length));
-                if (left == GIB / 2) {
-                    assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
-                }
+        var before = UsedMemory.heap();
+        client.sendGet("/gib");
+        assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
+        var left = GIB;
+        var piece = new byte[1 << 20];
+        while (left > 0) {
+            left -= client.in().readNBytes(piece, 0, (int) Math.min(left, piece.length));
+            if (left == GIB / 2) {
+                assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
             }
-            assertThat(client.get("/unknown").body()).hasSize(10);
         }
+        assertThat(client.get("/unknown").body()).hasSize(10);
     }
 
     @Test
     void anUploadOf1GibTakesConstantMemory() throws IOException {
-        try (var client = server.connect()) {
-            var before = UsedMemory.heap();
-            client.send(
-                    "POST /upload HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data;"
-                            + " boundary=X\r\nContent-Length: "
-                            + GIB
-                            + "\r\n\r\n");
-            var piece = new byte[1 << 20];
-            for (int i = 0; i < 1024; i++) {
-                client.send(piece);
-                if (i == 512) {
-                    assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
-                }
+        var before = UsedMemory.heap();
+        client.send(
+                "POST /upload HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data;"
+                        + " boundary=X\r\nContent-Length: "
+                        + GIB
+                        + "\r\n\r\n");
+        var piece = new byte[1 << 20];
+        for (int i = 0; i < 1024; i++) {
+            client.send(piece);
+            if (i == 512) {
+                assertThat(UsedMemory.heap() - before).isLessThan(64 * MIB);
             }
-            assertThat(client.readResponse().text()).isEqualTo("" + GIB);
         }
+        assertThat(client.readResponse().text()).isEqualTo("all " + GIB);
     }
 
     @Test
     void aStreamOfUnknownLengthIsChunkedAndTheConnectionGoesOn() throws IOException {
-        try (var client = server.connect()) {
-            var response = client.get("/unknown");
-            assertThat(response.header("transfer-encoding")).isEqualTo("chunked");
-            assertThat(response.body()).hasSize(10);
-            assertThat(client.get("/empty").header("content-length")).isEqualTo("0");
-            assertThat(client.get("/unknown").body()).hasSize(10);
-        }
+        var response = client.get("/unknown");
+        assertThat(response.header("transfer-encoding")).isEqualTo("chunked");
+        assertThat(response.body()).hasSize(10);
+        assertThat(client.get("/empty").header("content-length")).isEqualTo("0");
+        assertThat(client.get("/unknown").body()).hasSize(10);
     }
 
     @Test
     void anHttp10StreamEndsByClosingTheConnection() throws IOException {
-        try (var client = server.connect()) {
-            client.send("GET /unknown HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            var response = client.readResponse();
-            assertThat(response.headers())
-                    .doesNotContainKeys("transfer-encoding", "content-length");
-            assertThat(response.body()).hasSize(10);
-        }
+        client.send("GET /unknown HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
+        var response = client.readResponse();
+        assertThat(response.headers()).doesNotContainKeys("transfer-encoding", "content-length");
+        assertThat(response.body()).hasSize(10);
     }
 
     @Test
     void aStreamShorterThanItsSizeIsCut() throws IOException {
-        try (var client = server.connect()) {
-            client.send("GET /short HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + MIB);
-            assertThat(client.in().readAllBytes()).hasSize(10);
-        }
+        client.sendGet("/short");
+        assertThat(client.readHeaders().header("content-length")).isEqualTo("" + MIB);
+        assertThat(client.in().readAllBytes()).hasSize(10);
     }
 
     @Test
     void headOfAStreamReadsNothing() throws IOException {
-        try (var client = server.connect()) {
-            client.send("HEAD /gib HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
-            assertThat(client.get("/unknown").body()).hasSize(10);
-        }
+        client.send("HEAD /gib HTTP/1.1\r\nHost: x\r\n\r\n");
+        assertThat(client.readHeaders().header("content-length")).isEqualTo("" + GIB);
+        assertThat(client.get("/unknown").body()).hasSize(10);
     }
 
     @Test
     @DisplayName("spec 20.14: the name of a file is quoted and escaped")
     void fileNamesAreOfferedAsRfc6266Says() throws IOException {
-        try (var client = server.connect()) {
-            assertThat(client.get("/name?a+b.txt").header("content-disposition"))
-                    .isEqualTo("attachment; filename=\"a b.txt\"");
-            assertThat(client.get("/name?..%2F..%2Fpasswd").header("content-disposition"))
-                    .isEqualTo("attachment; filename=\"passwd\"");
-            assertThat(client.get("/name?%22%0D%0AX:%20%C3%BC").header("content-disposition"))
-                    .isEqualTo("attachment; filename=\"_X: _\"; filename*=UTF-8''%22X%3A%20%C3%BC");
-            assertThat(client.get("/name?x").header("x-content-type-options")).isEqualTo("nosniff");
-        }
+        assertThat(client.get("/name?a+b.txt").header("content-disposition"))
+                .isEqualTo("attachment; filename=\"a b.txt\"");
+        assertThat(client.get("/name?..%2F..%2Fpasswd").header("content-disposition"))
+                .isEqualTo("attachment; filename=\"passwd\"");
+        assertThat(client.get("/name?%22%0D%0AX:%20%C3%BC").header("content-disposition"))
+                .isEqualTo("attachment; filename=\"_X: _\"; filename*=UTF-8''%22X%3A%20%C3%BC");
+        assertThat(client.get("/name?x").header("x-content-type-options")).isEqualTo("nosniff");
     }
 
     @Test
     void aHandlerMayRespondBeforeTheBodyArrives() throws IOException {
-        try (var client = server.connect()) {
-            client.send("POST /early HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n");
-            client.send("Content-Type: application/octet-stream\r\n\r\nbegin");
-            var response = client.readResponse();
-            assertThat(response.text()).isEqualTo("enough");
-            assertThat(response.header("connection")).isEqualTo("close");
-        }
+        client.send("POST /early HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n");
+        client.send("Content-Type: application/octet-stream\r\n\r\nbegin");
+        var response = client.readResponse();
+        assertThat(response.text()).isEqualTo("enough");
+        assertThat(response.header("connection")).isEqualTo("close");
     }
 
     @Test
     void aCutUploadEndsTheHandlerThatReadsIt() throws Exception {
         var failure = new CompletableFuture<Throwable>();
-        var reading =
-                onPost(
-                                "/read",
-                                request -> {
-                                    try {
-                                        return count(request);
-                                    } catch (Throwable thrown) {
-                                        failure.complete(thrown);
-                                        throw thrown;
-                                    }
-                                })
-                        .consuming(MediaType.OCTETS);
-        try (var other = RunningServer.of(reading)) {
-            try (var client = other.connect()) {
-                client.send("POST /read HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n");
-                client.send("Content-Type: application/octet-stream\r\n\r\nbegin");
+        Handler reading =
+                request -> {
+                    try {
+                        return RunningServer.count(request);
+                    } catch (Throwable thrown) {
+                        failure.complete(thrown);
+                        throw thrown;
+                    }
+                };
+        try (var other = RunningServer.of(onPost("/read", reading).consuming(MediaType.OCTETS))) {
+            try (var connection = other.connect()) {
+                connection.send("POST /read HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n");
+                connection.send("Content-Type: application/octet-stream\r\n\r\nbegin");
             }
             assertThat(failure.get()).hasMessageContaining("client");
         }
@@ -220,12 +199,11 @@ class StreamingTest {
     @Test
     void aDisconnectDuringTheResponseEndsTheHandler() throws Exception {
         var closed = new CompletableFuture<Boolean>();
-        var endless = endless(closed);
-        try (var other = RunningServer.of(endless)) {
-            try (var client = other.connect()) {
-                client.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
-                client.readHeaders();
-                client.in().readNBytes(1000);
+        try (var other = RunningServer.of(endless(closed))) {
+            try (var connection = other.connect()) {
+                connection.sendGet("/endless");
+                connection.readHeaders();
+                connection.in().readNBytes(1000);
             }
             assertThat(closed.get()).isTrue();
         }
@@ -236,8 +214,8 @@ class StreamingTest {
         var handler = new StuckHandler();
         var stuck = onGet("/stuck", handler::respondLate);
         try (var other = RunningServer.of(stuck)) {
-            try (var client = other.connect()) {
-                client.send("GET /stuck HTTP/1.1\r\nHost: x\r\n\r\n");
+            try (var connection = other.connect()) {
+                connection.sendGet("/stuck");
                 handler.awaitEntry();
             }
             handler.awaitInterrupt();
@@ -248,10 +226,9 @@ class StreamingTest {
     void aClientThatReadsNothingIsClosed() throws Exception {
         var closed = new CompletableFuture<Boolean>();
         var settings = Settings.none().with(HttpOptions.WRITE_TIMEOUT, Duration.ofMillis(200));
-        var endless = endless(closed);
-        try (var other = RunningServer.of(settings, endless);
-                var client = other.connect()) {
-            client.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
+        try (var other = RunningServer.of(settings, endless(closed));
+                var connection = other.connect()) {
+            connection.sendGet("/endless");
             assertThat(closed.get()).isTrue();
         }
     }
@@ -262,10 +239,10 @@ class StreamingTest {
         large[large.length - 1] = 7;
         var route = onGet("/large", r -> Response.of(200, "x/y", large));
         try (var other = RunningServer.of(route);
-                var client = other.connect()) {
-            var response = client.get("/large");
+                var connection = other.connect()) {
+            var response = connection.get("/large");
             assertThat(response.body()).isEqualTo(large);
-            assertThat(client.get("/large").body()).hasSize(large.length);
+            assertThat(connection.get("/large").body()).hasSize(large.length);
         }
     }
 

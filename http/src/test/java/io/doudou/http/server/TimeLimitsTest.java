@@ -8,8 +8,6 @@ import io.doudou.http.StuckHandler;
 import io.doudou.http.inbound.LoopClock;
 import io.doudou.testkit.ManualTicker;
 
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -17,13 +15,6 @@ import java.time.Duration;
 
 /** Tests when a caller's deadline expires. */
 class TimeLimitsTest {
-
-    @AutoClose private static RunningServer server;
-
-    @BeforeAll
-    static void start() throws IOException {
-        server = RunningServer.of(onGet("/wait", new StuckHandler()));
-    }
 
     @Test
     void aLimitBeginsWithTheRequestHoweverLongTheLoopWasIdle() {
@@ -37,16 +28,12 @@ class TimeLimitsTest {
     void aShortLimitEndsWhenItIsDueAndNeverBefore() throws IOException {
         var limit = Duration.ofMillis(20);
         var calls = 20;
-        try (var client = server.connect()) {
+        try (var server = RunningServer.of(onGet("/wait", new StuckHandler()));
+                var client = server.connect()) {
             var begin = System.nanoTime();
             for (int i = 0; i < calls; i++) {
                 var sent = System.nanoTime();
-                var response =
-                        client.send(
-                                        "GET /wait HTTP/1.1\r\nHost: x\r\nX-Request-Timeout: "
-                                                + limit.toMillis()
-                                                + "\r\n\r\n")
-                                .readResponse();
+                var response = client.get("/wait", "X-Request-Timeout: " + limit.toMillis());
                 assertThat(response.status()).isEqualTo(504);
                 assertThat(System.nanoTime() - sent).isGreaterThanOrEqualTo(limit.toNanos());
             }

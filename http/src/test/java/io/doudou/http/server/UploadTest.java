@@ -191,14 +191,11 @@ class UploadTest {
 
     @Test
     void aWrongBoundaryIsRefused() throws IOException {
-        assertThat(
-                        post("multipart/form-data; boundary=YY", part("name=a", "1") + "--XX--")
-                                .status())
-                .isEqualTo(400);
-        assertThat(post("multipart/form-data", part("name=a", "1") + "--XX--").status())
-                .isEqualTo(400);
-        var long_ = "multipart/form-data; boundary=" + "b".repeat(71);
-        assertThat(post(long_, "--XX--").status()).isEqualTo(400);
+        var body = part("name=a", "1") + "--XX--";
+        assertThat(post("multipart/form-data; boundary=YY", body).status()).isEqualTo(400);
+        assertThat(post("multipart/form-data", body).status()).isEqualTo(400);
+        var tooLong = "multipart/form-data; boundary=" + "b".repeat(71);
+        assertThat(post(tooLong, "--XX--").status()).isEqualTo(400);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.Body;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
 import io.doudou.http.memory.MemoryBudget;
@@ -22,14 +21,7 @@ class UploadWindowTest {
     private static final int FRAME_BYTES = 16 << 10;
 
     private static final Route UPLOAD =
-            onPost(
-                            "/large",
-                            request -> {
-                                try (var in = ((Body.Stream) request.body()).content()) {
-                                    return RunningServer.text("all " + in.readAllBytes().length);
-                                }
-                            })
-                    .consuming(MediaType.OCTETS);
+            onPost("/large", RunningServer::count).consuming(MediaType.OCTETS);
 
     @Test
     void aClientMaySendMoreAheadOnceTheHandlerKeepsUp() throws IOException {
