@@ -33,15 +33,12 @@ class CachedCheckTest {
     void concurrentCallersShareOneRun() throws Exception {
         var runs = new AtomicInteger();
         var released = new CountDownLatch(1);
-        var check = Check.ping("db", () -> {});
-        var cached =
-                new CachedCheck(
-                        check,
-                        () -> {
-                            runs.incrementAndGet();
-                            released.await();
-                        },
-                        Ticker.system());
+        CheckRun.Body body =
+                () -> {
+                    runs.incrementAndGet();
+                    released.await();
+                };
+        var cached = new CachedCheck(Check.ping("db", () -> {}), body, Ticker.system());
 
         var first = cached.currentOrStart();
         var second = cached.currentOrStart();

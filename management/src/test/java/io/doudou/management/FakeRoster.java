@@ -5,7 +5,6 @@ import io.doudou.figure.Figure;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Sighting;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeRoster implements Roster {
 
     private final Map<String, Sighting> states = new LinkedHashMap<>();
-    private final List<Figure> figures = new ArrayList<>();
+    private List<Figure> figures = List.of();
     private String problem = "";
 
     /** The number of reads. */
@@ -46,8 +45,7 @@ final class FakeRoster implements Roster {
     }
 
     synchronized void setMetrics(Figure... now) {
-        figures.clear();
-        figures.addAll(List.of(now));
+        figures = List.of(now);
     }
 
     /** Makes reads fail with this message; an empty one ends that. */
@@ -69,6 +67,6 @@ final class FakeRoster implements Roster {
         if (!problem.isEmpty()) {
             throw new Unreachable(problem);
         }
-        return List.copyOf(figures);
+        return figures;
     }
 }

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,13 +94,13 @@ class HealthTest {
     @Test
     void aCheckThatHangsEndsAtItsLimitAndIsNotBegunAgainWhileItHangs() throws Exception {
         var starts = new AtomicInteger();
-        var released = new CountDownLatch(1);
+        var released = new CompletableFuture<Boolean>();
         var check =
                 Check.ping(
                                 "db",
                                 () -> {
                                     starts.incrementAndGet();
-                                    awaitUninterruptibly(released);
+                                    released.join(); // Ignores the interrupt.
                                 })
                         .within(SHORT);
         try (var application = application().check(check).start()) {
@@ -110,34 +111,31 @@ class HealthTest {
             }
             assertThat(starts).hasValue(1);
         } finally {
-            released.countDown();
+            released.complete(true);
         }
     }
 
     @Test
     void readinessDoesNotWaitForOptionalChecks() throws Exception {
-        var released = new CountDownLatch(1);
-        var check =
-                Check.ping("rates", () -> awaitUninterruptibly(released))
-                        .optional()
-                        .within(Duration.ofMinutes(1));
+        var released = new CompletableFuture<Boolean>();
+        var check = Check.ping("rates", released::join).optional().within(Duration.ofMinutes(1));
         try (var application = application().check(check).start()) {
             assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
         } finally {
-            released.countDown();
+            released.complete(true);
         }
     }
 
     @Test
     void aSlowCriticalCheckKeepsItsPreviousResult() throws Exception {
         var hangs = new AtomicBoolean();
-        var released = new CountDownLatch(1);
+        var released = new CompletableFuture<Boolean>();
         var check =
                 Check.ping(
                                 "db",
                                 () -> {
                                     if (hangs.get()) {
-                                        awaitUninterruptibly(released);
+                                        released.join();
                                         failUnless(false);
                                     }
                                 })
@@ -147,10 +145,10 @@ class HealthTest {
 
             hangs.set(true);
             assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
-            released.countDown();
+            released.complete(true);
             assertThat(get(application, "/health").statusCode()).isEqualTo(503);
         } finally {
-            released.countDown();
+            released.complete(true);
         }
     }
 
@@ -276,16 +274,5 @@ class HealthTest {
             throws InterruptedException, BrokenBarrierException {
         assertThat(Thread.currentThread().isVirtual()).isFalse();
         barrier.await();
-    }
-
-    private static void awaitUninterruptibly(CountDownLatch released) {
-        while (true) {
-            try {
-                released.await();
-                return;
-            } catch (InterruptedException notYet) {
-                Thread.interrupted();
-            }
-        }
     }
 }

@@ -26,6 +26,8 @@ final class ManagementFixture implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private final Application application;
     private final FakeRoster view;
+    private volatile boolean stopping;
+    private volatile Workers workers = new Workers(Ticker.system());
 
     ManagementFixture(FakeRoster view, Ticker ticker) {
         this.view = view;
@@ -50,8 +52,6 @@ final class ManagementFixture implements AutoCloseable {
         stopping = true;
     }
 
-    private volatile boolean stopping;
-
     @Override
     public void close() {
         stopping = true;
@@ -63,8 +63,6 @@ final class ManagementFixture implements AutoCloseable {
     void setWorkers(Workers replacement) {
         workers = replacement;
     }
-
-    private volatile Workers workers = new Workers(Ticker.system());
 
     private final class View implements Surface.Mounted {
         @Override

@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -169,11 +170,9 @@ class ManagementTest {
     @Test
     void theConfigurationNamesEachOriginAndMasksSecrets() throws Exception {
         var environment = Map.of("GDD_MANAGE_ENABLE", "true", "GDD_MANAGE_PASS", "s3cret");
+        var arguments = new String[] {"--grace-timeout=3s"};
         var settings =
-                Settings.load(
-                        new String[] {"--grace-timeout=3s"},
-                        environment,
-                        java.nio.file.Path.of("target/no-such-folder/below"));
+                Settings.load(arguments, environment, Path.of("target/no-such-folder/below"));
         try (var shop = new Shop(settings)) {
             var json = shop.get("/go-doudou/config.json", "Authorization", basic(":s3cret")).body();
             assertThat(json)

@@ -15,12 +15,9 @@ class MetricsTextTest {
     void metricsOfOneNameShareOneHeader() {
         var members = Figure.gauge("doudou_gossip_members", "Members by state.", 0);
         var packets = Figure.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1e12);
-        assertThat(
-                        MetricsText.of(
-                                List.of(
-                                        members.labelled("state", "alive", 2),
-                                        packets,
-                                        members.labelled("state", "dead", 2))))
+        var alive = members.labelled("state", "alive", 2);
+        var dead = members.labelled("state", "dead", 2);
+        assertThat(MetricsText.of(List.of(alive, packets, dead)))
                 .isEqualTo(
                         """
                         # HELP doudou_gossip_members Members by state.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.http.Body;
 import io.doudou.http.Filter;
+import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.testkit.ManualTicker;
@@ -46,23 +47,14 @@ class RequestMetricsTest {
 
     private void sendRequest(Filter filter, int status, Duration took) throws Exception {
         var expected = Response.of(status, "text/plain", new byte[0]);
+        var headers = expected.headers();
         var request =
-                new Request(
-                        "GET",
-                        "/",
-                        "",
-                        Map.of(),
-                        expected.headers(),
-                        new Body.None(),
-                        "memory",
-                        "http");
-        var response =
-                filter.filter(
-                        request,
-                        same -> {
-                            ticker.advance(took);
-                            return expected;
-                        });
-        assertThat(response).isSameAs(expected);
+                new Request("GET", "/", "", Map.of(), headers, new Body.None(), "memory", "http");
+        Handler slow =
+                _ -> {
+                    ticker.advance(took);
+                    return expected;
+                };
+        assertThat(filter.filter(request, slow)).isSameAs(expected);
     }
 }

@@ -83,12 +83,9 @@ class BrowserTest {
         var own = open("/greet?times=1", "Sec-Fetch-Site", "same-origin");
         var call =
                 HttpRequest.newBuilder(URI.create(service.address() + "/"))
-                        .headers(
-                                "Content-Type",
-                                "application/json",
-                                "Micro-Endpoint",
-                                "Greeter.Greet")
-                        .headers("Origin", "http://evil.example")
+                        .header("Content-Type", "application/json")
+                        .header("Micro-Endpoint", "Greeter.Greet")
+                        .header("Origin", "http://evil.example")
                         .POST(BodyPublishers.ofString("{\"times\":1}"));
 
         assertThat(forged.statusCode()).isEqualTo(403);

@@ -69,11 +69,10 @@ final class Greeter {
     }
 
     static String greet(ServiceClient greeter, int times) {
-        return greeter.json(
-                        Call.of("Greet", "GET", "/greet")
-                                .procedure("Greeter.Greet", Passing.NAMED, () -> SHAPES)
-                                .query("times", Scalar.INT, times),
-                        TEXTS)
-                .getOrDefault("text", "");
+        var call =
+                Call.of("Greet", "GET", "/greet")
+                        .procedure("Greeter.Greet", Passing.NAMED, () -> SHAPES)
+                        .query("times", Scalar.INT, times);
+        return greeter.json(call, TEXTS).getOrDefault("text", "");
     }
 }

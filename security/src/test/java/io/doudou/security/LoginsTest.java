@@ -1,5 +1,7 @@
 package io.doudou.security;
 
+import static io.doudou.security.Services.basic;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,11 +17,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -40,25 +39,8 @@ class LoginsTest {
         return services.plain(settings).serve(Greeter.routes()).start();
     }
 
-    private static HttpResponse<String> greet(Application service, String... headers)
-            throws Exception {
-        try (var http = HttpClient.newHttpClient()) {
-            return greet(http, service, headers);
-        }
-    }
-
-    private static HttpResponse<String> greet(
-            HttpClient http, Application service, String... headers) throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(service.address() + "/greet?times=1"));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return http.send(request.build(), BodyHandlers.ofString());
-    }
-
-    private static String basic(String pair) {
-        var bytes = pair.getBytes(StandardCharsets.UTF_8);
-        return "Basic " + Base64.getEncoder().encodeToString(bytes);
+    private HttpResponse<String> greet(Application service, String... headers) throws Exception {
+        return services.get(service, "/greet?times=1", headers);
     }
 
     @Test
@@ -77,14 +59,7 @@ class LoginsTest {
 
     @Test
     void aKeyIsWhereTheSettingsSay() throws Exception {
-        var locations = "header X-Shop-Key, query api_key, cookie session";
-        var keys =
-                Map.of(
-                        "GDD_LOGIN_API_KEYS",
-                        "shop:k1:librarian",
-                        "GDD_LOGIN_API_KEY_IN",
-                        locations);
-        var service = serve(keys);
+        var service = serveWithKeyIn("header X-Shop-Key, query api_key, cookie session");
 
         assertThat(greet(service, "X-Shop-Key", "k1").body()).isEqualTo("{\"text\":\"shop\"}");
         assertThat(greet(service, "X-API-Key", "k1").statusCode()).isEqualTo(401);
@@ -93,32 +68,23 @@ class LoginsTest {
         assertThat(greet(service, "Cookie", "session=k1", "Sec-Fetch-Site", "cross-site").body())
                 .as("a browser sends cookies to pages of other sites, too")
                 .contains("request.forged");
-        try (var http = HttpClient.newHttpClient()) {
-            var address = URI.create(service.address() + "/greet?times=1&api_key=k1");
-            var response =
-                    http.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-            assertThat(response.statusCode()).isEqualTo(200);
-        }
-        assertThatThrownBy(
-                        () ->
-                                serve(
-                                        Map.of(
-                                                "GDD_LOGIN_API_KEYS",
-                                                "shop:k1",
-                                                "GDD_LOGIN_API_KEY_IN",
-                                                "body key")))
+        assertThat(services.get(service, "/greet?times=1&api_key=k1").statusCode()).isEqualTo(200);
+        assertThatThrownBy(() -> serveWithKeyIn("body key"))
                 .hasMessageContaining("GDD_LOGIN_API_KEY_IN");
+    }
+
+    private Application serveWithKeyIn(String locations) {
+        return serve(
+                Map.of(
+                        "GDD_LOGIN_API_KEYS",
+                        "shop:k1:librarian",
+                        "GDD_LOGIN_API_KEY_IN",
+                        locations));
     }
 
     @Test
     void aKeyMayBeSentAsABearerToken() throws Exception {
-        var service =
-                serve(
-                        Map.of(
-                                "GDD_LOGIN_API_KEYS",
-                                "shop:k1:librarian",
-                                "GDD_LOGIN_API_KEY_IN",
-                                "bearer"));
+        var service = serveWithKeyIn("bearer");
 
         assertThat(greet(service, "Authorization", "Bearer k1").body())
                 .isEqualTo("{\"text\":\"shop\"}");
@@ -131,18 +97,11 @@ class LoginsTest {
     void aPersonLogsInByAPassword() throws Exception {
         var service = serve(Map.of("GDD_LOGIN_PASSWORDS", "grace:secret:librarian,ada:other"));
 
-        assertThat(greet(service, "Authorization", basic("grace:secret")).body())
-                .isEqualTo("{\"text\":\"grace\"}");
+        var grace = basic("grace:secret");
+        assertThat(greet(service, "Authorization", grace).body()).isEqualTo("{\"text\":\"grace\"}");
         assertThat(greet(service, "Authorization", basic("ada:secret")).statusCode())
                 .isEqualTo(401);
-        assertThat(
-                        greet(
-                                        service,
-                                        "Authorization",
-                                        basic("grace:secret"),
-                                        "Sec-Fetch-Site",
-                                        "cross-site")
-                                .body())
+        assertThat(greet(service, "Authorization", grace, "Sec-Fetch-Site", "cross-site").body())
                 .as("a browser sends the password to pages of other sites, too")
                 .contains("request.forged");
         assertThat(greet(service, "Authorization", "Basic ???").statusCode()).isEqualTo(401);
@@ -163,10 +122,13 @@ class LoginsTest {
         var shop = Certificate.make(folder, "dns:shop.example");
         var service = serveSecurely(own, shop, "librarian reader");
 
+        var request =
+                HttpRequest.newBuilder(URI.create(service.address() + "/greet?times=1")).build();
         try (var known = client(own, shop);
                 var unknown = client(own, null)) {
-            assertThat(greet(known, service).body()).isEqualTo("{\"text\":\"shop.example\"}");
-            assertThat(greet(unknown, service).statusCode()).isEqualTo(401);
+            assertThat(known.send(request, BodyHandlers.ofString()).body())
+                    .isEqualTo("{\"text\":\"shop.example\"}");
+            assertThat(unknown.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
         }
     }
 
@@ -216,13 +178,8 @@ class LoginsTest {
 
     private static KeyStore store(Certificate certificate) throws Exception {
         var file = certificate.certificate().resolveSibling("store");
-        var store = KeyStore.getInstance("PKCS12");
-        try (var in = Files.newInputStream(file)) {
-            store.load(in, "changeit".toCharArray());
-        }
-        if (store.isKeyEntry("server") && !store.isCertificateEntry("trusted")) {
-            store.setCertificateEntry("trusted", store.getCertificate("server"));
-        }
+        var store = KeyStore.getInstance(file.toFile(), "changeit".toCharArray());
+        store.setCertificateEntry("trusted", store.getCertificate("server"));
         return store;
     }
 

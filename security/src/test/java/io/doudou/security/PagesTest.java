@@ -1,5 +1,7 @@
 package io.doudou.security;
 
+import static io.doudou.security.Services.basic;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
@@ -7,13 +9,7 @@ import io.doudou.app.Application;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 
 /** The management pages use and document the logins of the application. */
@@ -31,16 +27,9 @@ class PagesTest {
         return services.application(settings).serve(Greeter.documented(DOCUMENT)).start();
     }
 
-    private static HttpResponse<String> get(Application service, String path, String login)
+    private HttpResponse<String> get(Application service, String path, String login)
             throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(service.address() + path));
-        if (!login.isEmpty()) {
-            var pair = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
-            request.header("Authorization", "Basic " + pair);
-        }
-        try (var http = HttpClient.newHttpClient()) {
-            return http.send(request.build(), BodyHandlers.ofString());
-        }
+        return services.get(service, path, "Authorization", basic(login));
     }
 
     @Test
@@ -55,8 +44,8 @@ class PagesTest {
         assertThat(get(service, "/go-doudou/config.json", "olga:secret").statusCode())
                 .isEqualTo(200);
         assertThat(get(service, "/go-doudou/config.json", "ada:other").statusCode()).isEqualTo(403);
-        assertThat(get(service, "/go-doudou/config.json", "").statusCode()).isEqualTo(401);
-        assertThat(get(service, "/health/live", "").statusCode()).isEqualTo(200);
+        assertThat(services.get(service, "/go-doudou/config.json").statusCode()).isEqualTo(401);
+        assertThat(services.get(service, "/health/live").statusCode()).isEqualTo(200);
         assertThat(get(service, "/go-doudou/prometheus", "olga:secret").body())
                 .contains("doudou_login_refused_total{status=\"403\"} 1");
     }
@@ -66,7 +55,8 @@ class PagesTest {
         var service =
                 serve(Map.of("GDD_MANAGE_ENABLE", "true", "GDD_LOGIN_API_KEYS", "shop:key-1"));
 
-        var document = get(service, "/go-doudou/openapi.json", "").body().replaceAll("\\s", "");
+        var document =
+                services.get(service, "/go-doudou/openapi.json").body().replaceAll("\\s", "");
 
         assertThat(document)
                 .contains("\"security\":[{\"token\":[]},{\"key\":[]}]")

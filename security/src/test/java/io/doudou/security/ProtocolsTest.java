@@ -41,6 +41,12 @@ class ProtocolsTest {
         return CallScope.NONE.with(caller).call(() -> Greeter.greet(greeter, 2));
     }
 
+    private static void assertRefused(Caller caller, ServiceClient greeter, int status) {
+        assertThatThrownBy(() -> greet(caller, greeter))
+                .isInstanceOfSatisfying(
+                        Fault.class, it -> assertThat(it.status()).isEqualTo(status));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"http", "grpc", "mucp"})
     void onlyLibrariansGetThrough(String protocol) {
@@ -50,10 +56,8 @@ class ProtocolsTest {
         var greeter = services.application(others).client("greeter");
 
         assertThat(greet(caller("grace", "librarian"), greeter)).isEqualTo("grace grace");
-        assertThatThrownBy(() -> greet(caller("ada", "reader"), greeter))
-                .isInstanceOfSatisfying(Fault.class, it -> assertThat(it.status()).isEqualTo(403));
-        assertThatThrownBy(() -> greet(Caller.UNKNOWN, greeter))
-                .isInstanceOfSatisfying(Fault.class, it -> assertThat(it.status()).isEqualTo(401));
+        assertRefused(caller("ada", "reader"), greeter, 403);
+        assertRefused(Caller.UNKNOWN, greeter, 401);
     }
 
     @ParameterizedTest
@@ -73,26 +77,21 @@ class ProtocolsTest {
 
     @Test
     void aServiceThatARegistryFindsGetsTheTokenOfItsCaller() {
-        try (var backbone = Backbone.inMemory()) {
-            var settings =
-                    Settings.load(
-                            new String[0],
-                            Map.of(
-                                    "GDD_LOGIN_ISSUER",
-                                    services.issuer().url(),
-                                    "GDD_LOGIN_AUDIENCE",
-                                    "library"),
-                            Path.of("no-such-folder"));
-            try (var service = Application.with(settings, backbone);
-                    var other = Application.with(settings, backbone)) {
-                service.serve(Greeter.routes()).start();
-                var greeter = other.client("greeter");
+        var environment =
+                Map.of(
+                        "GDD_LOGIN_ISSUER",
+                        services.issuer().url(),
+                        "GDD_LOGIN_AUDIENCE",
+                        "library");
+        var settings = Settings.load(new String[0], environment, Path.of("no-such-folder"));
+        try (var backbone = Backbone.inMemory();
+                var service = Application.with(settings, backbone);
+                var other = Application.with(settings, backbone)) {
+            service.serve(Greeter.routes()).start();
+            var greeter = other.client("greeter");
 
-                assertThat(greet(caller("grace", "librarian"), greeter)).isEqualTo("grace grace");
-                assertThatThrownBy(() -> greet(caller("ada"), greeter))
-                        .isInstanceOfSatisfying(
-                                Fault.class, it -> assertThat(it.status()).isEqualTo(403));
-            }
+            assertThat(greet(caller("grace", "librarian"), greeter)).isEqualTo("grace grace");
+            assertRefused(caller("ada"), greeter, 403);
         }
     }
 
@@ -100,14 +99,8 @@ class ProtocolsTest {
     void credentialsOfACustomAuthenticatorAreForwarded() {
         var downstream = services.plain(Map.of()).authenticate(ProtocolsTest::badge);
         downstream.serve(Greeter.routes()).start();
-        var front =
-                services.plain(
-                                Map.of(
-                                        "GREETER",
-                                        downstream.address(),
-                                        "GDD_LOGIN_FORWARD",
-                                        "greeter"))
-                        .authenticate(ProtocolsTest::badge);
+        var settings = Map.of("GREETER", downstream.address(), "GDD_LOGIN_FORWARD", "greeter");
+        var front = services.plain(settings).authenticate(ProtocolsTest::badge);
         var greeter = front.client("greeter");
 
         var grace = Caller.named("grace").withAuthorization("Badge grace");
@@ -129,16 +122,12 @@ class ProtocolsTest {
     @Test
     void aServiceWithAConfiguredAddressGetsNoTokenByDefault() {
         var seen = new AtomicReference<>("");
-        var other =
-                services.plain(Map.of())
-                        .authenticate(
-                                request -> {
-                                    seen.set(
-                                            request.headers()
-                                                    .first("Authorization")
-                                                    .orElse("none"));
-                                    return Optional.of(Caller.named("x").withRoles("librarian"));
-                                });
+        var other = services.plain(Map.of());
+        other.authenticate(
+                request -> {
+                    seen.set(request.headers().first("Authorization").orElse("none"));
+                    return Optional.of(Caller.named("x").withRoles("librarian"));
+                });
         other.serve(Greeter.routes()).start();
         var greeter = services.application(Map.of("GREETER", other.address())).client("greeter");
 
@@ -166,9 +155,7 @@ class ProtocolsTest {
         assertThat(Greeter.greet(greeter, 2)).isEqualTo("librarian librarian");
         assertThat(services.issuer().tokenRequests()).isEqualTo(1);
         assertThat(greet(caller("grace", "librarian"), greeter)).isEqualTo("grace grace");
-        assertThatThrownBy(() -> greet(caller("ada", "reader"), greeter))
-                .isInstanceOfSatisfying(
-                        Fault.class, fault -> assertThat(fault.status()).isEqualTo(403));
+        assertRefused(caller("ada", "reader"), greeter, 403);
     }
 
     @Test

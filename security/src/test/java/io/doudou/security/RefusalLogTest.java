@@ -9,10 +9,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,20 +47,10 @@ class RefusalLogTest {
         var expired =
                 services.issuer()
                         .token(Map.of("sub", "ada", "aud", "library"), Duration.ofMinutes(-2));
-        try (var http = HttpClient.newHttpClient()) {
-            for (var header :
-                    List.of(
-                            List.of("Accept", "*/*"),
-                            List.of("X-API-Key", "key-2"),
-                            List.of("Authorization", "Bearer " + reader),
-                            List.of("Authorization", "Bearer " + foreign),
-                            List.of("Authorization", "Bearer " + expired))) {
-                var request =
-                        HttpRequest.newBuilder(URI.create(service.address() + "/greet?times=1"))
-                                .header(header.getFirst(), header.getLast())
-                                .build();
-                http.send(request, BodyHandlers.discarding());
-            }
+        services.get(service, "/greet?times=1", "Accept", "*/*");
+        services.get(service, "/greet?times=1", "X-API-Key", "key-2");
+        for (var token : List.of(reader, foreign, expired)) {
+            services.get(service, "/greet?times=1", "Authorization", "Bearer " + token);
         }
 
         var texts = texts();

@@ -7,10 +7,6 @@ import io.doudou.call.Caller;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -39,15 +35,10 @@ class SchemeRolesTest {
                         "GDD_LOGIN_API_KEYS", "shop:k1:librarian,cron:k2:admin",
                         "GDD_LOGIN_PASSWORDS", "ada:pw:librarian");
         var routes = Greeter.routes(_ -> new TreeSet<>(Caller.current().roles()).toString());
-        try (var services = new Services();
-                var http = HttpClient.newHttpClient()) {
-            var address = services.plain(settings).serve(routes).start().address();
-            var request =
-                    HttpRequest.newBuilder(URI.create(address + "/greet?times=1"))
-                            .headers(headers.split(",", -1));
-
-            assertThat(http.send(request.build(), BodyHandlers.ofString()).body())
-                    .contains(expected);
+        try (var services = new Services()) {
+            var service = services.plain(settings).serve(routes).start();
+            var response = services.get(service, "/greet?times=1", headers.split(",", -1));
+            assertThat(response.body()).contains(expected);
         }
     }
 }

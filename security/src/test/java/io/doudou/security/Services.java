@@ -4,8 +4,16 @@ import io.doudou.app.Application;
 import io.doudou.option.Settings;
 import io.doudou.testkit.TokenIssuer;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +23,7 @@ final class Services implements AutoCloseable {
 
     private final Deque<Application> running = new ArrayDeque<>();
     private final TokenIssuer issuer = TokenIssuer.start();
+    private final HttpClient http = HttpClient.newHttpClient();
 
     TokenIssuer issuer() {
         return issuer;
@@ -38,8 +47,24 @@ final class Services implements AutoCloseable {
         return application;
     }
 
+    /** Sends a GET; the headers are names and values in turn. */
+    HttpResponse<String> get(Application service, String path, String... headers)
+            throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(service.address() + path));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return http.send(request.build(), BodyHandlers.ofString());
+    }
+
+    /** The value of {@code Authorization} for {@code user:password}. */
+    static String basic(String pair) {
+        return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
+    }
+
     @Override
     public void close() {
+        http.close();
         running.forEach(Application::close);
         issuer.close();
     }

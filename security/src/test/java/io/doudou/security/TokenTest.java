@@ -4,92 +4,55 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
 import io.doudou.http.Access;
+import io.doudou.http.Handler;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
-import io.doudou.option.Settings;
 import io.doudou.testkit.TokenIssuer;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 
 /** Tests token authentication in a service configured with two settings. */
 class TokenTest {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    @AutoClose private final Services services = new Services();
+    private final TokenIssuer issuer = services.issuer();
+    private Application service = serve(Map.of());
 
-    private TokenIssuer issuer;
-    private Application service;
-
-    @BeforeEach
-    void start() {
-        issuer = TokenIssuer.start();
-        service = serve(issuer, Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        service.close();
-        issuer.close();
-    }
-
-    private static Application serve(TokenIssuer issuer, Map<String, String> more) {
-        var settings = new HashMap<>(more);
-
-        settings.put("GDD_LOGIN_ISSUER", issuer.url());
-        settings.put("GDD_LOGIN_AUDIENCE", "library");
+    private Application serve(Map<String, String> settings) {
         var routes =
                 Routes.of("loansvc", TokenTest.class)
                         .route(name("/open").allowing(Access.ANYONE))
                         .route(name("/librarians").allowing(Access.roles("librarian")))
                         .route(name("/closed").allowing(Access.NOBODY))
                         .route(name("/other"));
-        return Application.onFreePort(Settings.load(new String[0], settings, Path.of("")))
-                .serve(routes)
-                .start();
+        return services.application(settings).serve(routes).start();
     }
 
     private static Route name(String path) {
-        return Route.of(
-                path.substring(1),
-                "GET",
-                path,
-                request -> {
-                    var name = Caller.current().name().getBytes(StandardCharsets.UTF_8);
-                    return Response.of(200, "text/plain", name);
-                });
+        Handler name = _ -> Response.of(200, "text/plain", Caller.current().name().getBytes(UTF_8));
+        return Route.of(path.substring(1), "GET", path, name);
     }
 
-    private HttpResponse<String> get(String path, String token)
-            throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(service.address() + path));
-        if (!token.isEmpty()) {
-            request.header("Authorization", "Bearer " + token);
-        }
-        return HTTP.send(request.build(), BodyHandlers.ofString());
+    private HttpResponse<String> get(String path, String token) throws Exception {
+        return services.get(service, path, "Authorization", "Bearer " + token);
     }
 
     @Test
     void aRoleInTheTokenGrantsAccess() throws Exception {
         var librarian = get("/librarians", issuer.token("grace", "library", "librarian"));
         var reader = get("/librarians", issuer.token("ada", "library", "reader"));
-        var unknown = get("/librarians", "");
+        var unknown = services.get(service, "/librarians");
 
         assertThat(librarian.body()).isEqualTo("grace");
         assertThat(reader.statusCode()).isEqualTo(403);
@@ -100,9 +63,9 @@ class TokenTest {
 
     @Test
     void aMethodWithoutAnAccessRuleRequiresALogin() throws Exception {
-        assertThat(get("/other", "").statusCode()).isEqualTo(401);
+        assertThat(services.get(service, "/other").statusCode()).isEqualTo(401);
         assertThat(get("/other", issuer.token("ada", "library")).body()).isEqualTo("ada");
-        assertThat(get("/open", "").body()).isEmpty();
+        assertThat(services.get(service, "/open").body()).isEmpty();
         assertThat(get("/open", issuer.token("ada", "library")).body()).isEqualTo("ada");
         assertThat(get("/closed", issuer.token("ada", "library")).statusCode()).isEqualTo(403);
     }
@@ -127,7 +90,7 @@ class TokenTest {
         assertThat(get("/other", justExpired).body()).isEqualTo("ada");
 
         service.close();
-        service = serve(issuer, Map.of("GDD_LOGIN_CLOCK_SKEW", "0s"));
+        service = serve(Map.of("GDD_LOGIN_CLOCK_SKEW", "0s"));
 
         assertThat(get("/other", justExpired).body()).contains("token.expired");
     }
@@ -135,12 +98,12 @@ class TokenTest {
     @Test
     void aSettingChangesTheDefaultAccessRule() throws Exception {
         service.close();
-        service = serve(issuer, Map.of("GDD_LOGIN_DEFAULT", "anyone"));
-        assertThat(get("/other", "").statusCode()).isEqualTo(200);
-        assertThat(get("/librarians", "").statusCode()).isEqualTo(401);
+        service = serve(Map.of("GDD_LOGIN_DEFAULT", "anyone"));
+        assertThat(services.get(service, "/other").statusCode()).isEqualTo(200);
+        assertThat(services.get(service, "/librarians").statusCode()).isEqualTo(401);
 
         service.close();
-        service = serve(issuer, Map.of("GDD_LOGIN_DEFAULT", "nobody"));
+        service = serve(Map.of("GDD_LOGIN_DEFAULT", "nobody"));
         assertThat(get("/other", issuer.token("ada", "library")).statusCode()).isEqualTo(403);
     }
 
@@ -184,9 +147,9 @@ class TokenTest {
     void anIssuerThatIsDownAtTheStartIsRetried() throws Exception {
         service.close();
         issuer.goAway();
-        service = serve(issuer, Map.of());
+        service = serve(Map.of());
         assertThat(get("/other", issuer.token("ada", "library")).statusCode()).isEqualTo(503);
-        assertThat(get("/open", "").statusCode()).isEqualTo(200);
+        assertThat(services.get(service, "/open").statusCode()).isEqualTo(200);
 
         issuer.comeBack();
 
