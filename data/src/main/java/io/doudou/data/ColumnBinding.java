@@ -17,7 +17,6 @@ import org.jooq.impl.DSL;
 import java.io.Serial;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.util.Locale;
 
 /**
  * Lets jOOQ bind and read values exactly as the DAO does, so that a condition compares with what
@@ -83,7 +82,7 @@ final class ColumnBinding<T> implements Binding<Object, T> {
             // A condition that is only printed has no database.
             return Dialect.H2;
         }
-        return Dialect.valueOf(dialect.family().name().toUpperCase(Locale.ROOT));
+        return Dialect.valueOf(dialect.family().name());
     }
 
     @Override

@@ -79,8 +79,7 @@ public final class ColumnTypes {
     public static final ColumnType<byte[]> BYTES = new BytesType();
 
     public static final ColumnType<Character> CHAR =
-            new TextForm<>(
-                    Character.class, text -> text.charAt(0), character -> character.toString());
+            new ConvertedType<>(Character.class, STRING, text -> text.charAt(0), String::valueOf);
 
     /** An instant, independent of the time zones of the JVM and the server. */
     public static final ColumnType<Instant> INSTANT = new InstantType();
@@ -126,7 +125,7 @@ public final class ColumnTypes {
 
     /** The constants of an enum, stored by name. */
     public static <E extends Enum<E>> ColumnType<E> ofEnum(Class<E> type) {
-        return new TextForm<>(type, name -> Enum.valueOf(type, name), Enum::name);
+        return new ConvertedType<>(type, STRING, name -> Enum.valueOf(type, name), Enum::name);
     }
 
     /**

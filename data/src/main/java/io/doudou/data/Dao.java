@@ -461,7 +461,7 @@ public abstract class Dao<R, K> {
     /** Runs a statement whose values all come from records. */
     private <T extends @Nullable Object> T run(Database.Statement<T> work) {
         try {
-            return database.run(work);
+            return database.jdbc(work);
         } catch (StatementRefused refused) {
             throw Failures.isOutOfRange(refused) ? new ValueOutOfRange(refused) : refused;
         }

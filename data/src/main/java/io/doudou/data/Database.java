@@ -219,7 +219,17 @@ public final class Database implements Resource {
      * @throws DatabaseException when the work throws an {@link SQLException}
      */
     public <T extends @Nullable Object> T jdbc(Statement<T> work) {
-        return run(work);
+        var current = transactionConnection();
+        try {
+            if (current != null) {
+                return work.on(current);
+            }
+            try (var connection = connect()) {
+                return work.on(connection);
+            }
+        } catch (SQLException failure) {
+            throw failed(failure);
+        }
     }
 
     /** Records a tracing span for each statement from now on. */
@@ -230,7 +240,7 @@ public final class Database implements Resource {
 
     private synchronized void addListener(StatementListener added) {
         var before = listener;
-        listener = before == null ? added : new StatementListeners(List.of(before, added));
+        listener = before == null ? added : new StatementListeners(before, added);
     }
 
     /** Routes all statements through one connection, until {@link #rollBackHeld}. */
@@ -293,23 +303,6 @@ public final class Database implements Resource {
     /** The connection of the current transaction; null outside of one. */
     @Nullable Connection transactionConnection() {
         return session.isBound() ? session.get().connection() : null;
-    }
-
-    /** Runs a statement in the current transaction, or with auto-commit. */
-    <T extends @Nullable Object> T run(Statement<T> statement) {
-        var current = transactionConnection();
-        if (current != null) {
-            try {
-                return statement.on(current);
-            } catch (SQLException failure) {
-                throw failed(failure);
-            }
-        }
-        try (var connection = connect()) {
-            return statement.on(connection);
-        } catch (SQLException failure) {
-            throw failed(failure);
-        }
     }
 
     /** Translates the failure of a statement on this thread. */

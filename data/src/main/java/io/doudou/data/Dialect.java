@@ -2,8 +2,6 @@ package io.doudou.data;
 
 import org.jooq.SQLDialect;
 
-import java.util.Locale;
-
 /** The supported databases, and the differences in the SQL that DAOs write for them. */
 public enum Dialect {
     H2("h2", '"'),
@@ -60,7 +58,7 @@ public enum Dialect {
 
     /** The corresponding jOOQ dialect. */
     SQLDialect jooq() {
-        return SQLDialect.valueOf(name().toUpperCase(Locale.ROOT));
+        return SQLDialect.valueOf(name());
     }
 
     /** The fetch size that makes the driver stream a result instead of reading it whole. */

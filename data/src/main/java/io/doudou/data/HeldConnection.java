@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,9 +23,7 @@ final class HeldConnection implements AutoCloseable {
 
     /** Returns a proxy that behaves like a pooled connection. */
     Connection borrow() {
-        var borrowed = new Borrowed(connection);
-        return ConnectionProxy.proxy(
-                Connection.class, (_, method, arguments) -> borrowed.call(method, arguments));
+        return ConnectionProxy.proxy(Connection.class, new Borrowed());
     }
 
     /** Rolls back all changes. */
@@ -36,24 +35,20 @@ final class HeldConnection implements AutoCloseable {
     }
 
     /** The state of one borrowed connection. Not thread-safe. */
-    private static final class Borrowed {
-
-        private final Connection connection;
+    private final class Borrowed implements InvocationHandler {
         private @Nullable Savepoint savepoint;
 
-        Borrowed(Connection connection) {
-            this.connection = connection;
-        }
-
-        @Nullable Object call(Method method, Object @Nullable [] arguments) throws Throwable {
-            boolean hasNoArguments = arguments == null;
+        @Override
+        public @Nullable Object invoke(
+                Object proxy, Method method, @Nullable Object @Nullable [] arguments)
+                throws Throwable {
             switch (method.getName()) {
                 case "setAutoCommit" -> savepoint = connection.setSavepoint();
                 case "commit", "close", "setReadOnly", "setTransactionIsolation" -> {
                     // The transaction goes on until the end of the test.
                 }
                 case "rollback" -> {
-                    if (!hasNoArguments) {
+                    if (arguments != null) {
                         return ConnectionProxy.call(connection, method, arguments);
                     }
                     if (savepoint != null) {

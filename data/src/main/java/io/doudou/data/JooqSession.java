@@ -8,18 +8,11 @@ import org.jooq.conf.Settings;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
 
-import java.io.Serial;
 import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Makes jOOQ join the current transaction and throw the exceptions of this package. */
-final class JooqSession implements ConnectionProvider {
-
-    private final Database database;
-
-    private JooqSession(Database database) {
-        this.database = database;
-    }
+record JooqSession(Database database) implements ConnectionProvider {
 
     static DSLContext open(Database database) {
         disableBanner();
@@ -27,8 +20,16 @@ final class JooqSession implements ConnectionProvider {
         configuration.set(database.dialect().jooq());
         configuration.set(new JooqSession(database));
         configuration.set(new Settings().withExecuteLogging(false));
-        configuration.set(new ExceptionTranslator(database));
+        configuration.set(ExecuteListener.onException(context -> translate(context, database)));
         return DSL.using(configuration);
+    }
+
+    /** Replaces jOOQ's exceptions. */
+    private static void translate(ExecuteContext context, Database database) {
+        var failure = context.sqlException();
+        if (failure != null) {
+            context.exception(database.failed(failure));
+        }
     }
 
     /** A jOOQ context on one connection, which throws jOOQ's own exceptions. */
@@ -56,25 +57,6 @@ final class JooqSession implements ConnectionProvider {
                 connection.close();
             } catch (SQLException failure) {
                 throw Failures.inTransaction(failure);
-            }
-        }
-    }
-
-    /** Replaces jOOQ's exceptions. */
-    private static final class ExceptionTranslator implements ExecuteListener {
-        @Serial private static final long serialVersionUID = 1;
-
-        private final transient Database database;
-
-        ExceptionTranslator(Database database) {
-            this.database = database;
-        }
-
-        @Override
-        public void exception(ExecuteContext context) {
-            var failure = context.sqlException();
-            if (failure != null) {
-                context.exception(database.failed(failure));
             }
         }
     }

@@ -16,33 +16,19 @@ import java.util.Objects;
  * Updates and deletes the rows of one table that match a condition: with JDBC alone if the
  * condition is {@linkplain PlainQuery plain}, otherwise with jOOQ's SQL. Thread-safe.
  */
-final class RowChanges<R> {
-
-    private final Database database;
-    private final RecordTable<R> table;
-    private final TableSql sql;
-    private final PlainStatements statements;
-    private final RowWriter<R> writer;
-
-    RowChanges(
-            Database database,
-            RecordTable<R> table,
-            TableSql sql,
-            PlainStatements statements,
-            RowWriter<R> writer) {
-        this.database = database;
-        this.table = table;
-        this.sql = sql;
-        this.statements = statements;
-        this.writer = writer;
-    }
+record RowChanges<R>(
+        Database database,
+        RecordTable<R> table,
+        TableSql sql,
+        PlainStatements statements,
+        RowWriter<R> writer) {
 
     int delete(Condition where) {
         var plain = statements.of(where);
         if (plain == null) {
             return database.jooq().deleteFrom(table).where(where).execute();
         }
-        return database.run(
+        return database.jdbc(
                 connection -> {
                     var delete = sql.deleteRows() + plain.sql().where();
                     try (var statement = connection.prepareStatement(delete)) {
@@ -63,7 +49,7 @@ final class RowChanges<R> {
             return database.jooq().update(table).set(byField(given)).where(where).execute();
         }
         var update = sql.updateRows(List.copyOf(given.keySet()));
-        return database.run(
+        return database.jdbc(
                 connection -> {
                     try (var statement =
                             connection.prepareStatement(update.sql() + plain.sql().where())) {

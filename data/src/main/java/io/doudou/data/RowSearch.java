@@ -23,23 +23,8 @@ import java.util.function.Supplier;
  * Selects the rows of one table that match a condition: with JDBC alone if the query is {@linkplain
  * PlainQuery plain}, otherwise with jOOQ's SQL. Thread-safe.
  */
-final class RowSearch<R> {
-
-    private final Database database;
-    private final RecordTable<R> table;
-    private final RowMapper<R> mapper;
-    private final PlainStatements statements;
-
-    RowSearch(
-            Database database,
-            RecordTable<R> table,
-            PlainStatements statements,
-            RowMapper<R> mapper) {
-        this.database = database;
-        this.table = table;
-        this.statements = statements;
-        this.mapper = mapper;
-    }
+record RowSearch<R>(
+        Database database, RecordTable<R> table, PlainStatements statements, RowMapper<R> mapper) {
 
     List<R> rows(Condition where, OrderField<?>... order) {
         var plain = statements.of(where, order);
@@ -47,7 +32,7 @@ final class RowSearch<R> {
                 () ->
                         plain == null
                                 ? read(query(database.jooq(), where, order))
-                                : database.run(connection -> rows(connection, plain)));
+                                : database.jdbc(connection -> rows(connection, plain)));
     }
 
     long count(Condition where) {
@@ -56,14 +41,14 @@ final class RowSearch<R> {
                 () ->
                         plain == null
                                 ? (long) database.jooq().fetchCount(table, where)
-                                : database.run(connection -> count(connection, plain)));
+                                : database.jdbc(connection -> count(connection, plain)));
     }
 
     PageOf<R> page(Condition where, Page page, OrderField<?>... order) {
         var plain = statements.of(where, order);
         if (plain != null) {
             return database.retryingRead(
-                    () -> database.run(connection -> page(connection, plain, page)));
+                    () -> database.jdbc(connection -> page(connection, plain, page)));
         }
         Supplier<List<R>> byJooq =
                 () -> read(query(database.jooq(), where, order).limit(page.offset(), page.size()));

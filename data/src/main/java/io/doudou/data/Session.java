@@ -18,15 +18,13 @@ record Session(Connection connection, List<Runnable> afterCommit) {
     <T extends @Nullable Object, X extends Throwable> T nested(Database.Work<T, X> work) throws X {
         var savepoint = savepoint();
         int before = afterCommit.size();
-        T result;
         try {
-            result = work.call();
+            return work.call();
         } catch (Throwable failure) {
             rollBack(savepoint, failure);
             afterCommit.subList(before, afterCommit.size()).clear();
             throw failure;
         }
-        return result;
     }
 
     private Savepoint savepoint() {

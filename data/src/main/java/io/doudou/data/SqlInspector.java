@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Extracts the operation, the table and the value-free text of an SQL statement. */
@@ -40,7 +41,7 @@ final class SqlInspector {
         while (end < text.length() && Character.isLetter(text.charAt(end))) {
             end++;
         }
-        return text.substring(0, end).toLowerCase(java.util.Locale.ROOT);
+        return text.substring(0, end).toLowerCase(Locale.ROOT);
     }
 
     /** The first table that the statement names, without quotes; empty when there is none. */

@@ -3,27 +3,20 @@ package io.doudou.data;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Notifies several listeners of each statement. */
-record StatementListeners(List<StatementListener> all) implements StatementListener {
-
-    StatementListeners {
-        all = List.copyOf(all);
-    }
+/** Notifies two listeners of each statement. */
+record StatementListeners(StatementListener first, StatementListener second)
+        implements StatementListener {
 
     @Override
     public boolean countsRows() {
-        return all.stream().anyMatch(StatementListener::countsRows);
+        return first.countsRows() || second.countsRows();
     }
 
     @Override
     public Run begin(Execution execution) throws SQLException {
-        var runs = new ArrayList<Run>();
-        for (var listener : all) {
-            runs.add(listener.begin(execution));
-        }
+        var runs = List.of(first.begin(execution), second.begin(execution));
         return new Run() {
             @Override
             public void responded(@Nullable SQLException failure) {

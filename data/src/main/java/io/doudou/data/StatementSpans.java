@@ -2,9 +2,6 @@ package io.doudou.data;
 
 import io.doudou.call.SpanRecorder;
 
-import org.jspecify.annotations.Nullable;
-
-import java.sql.SQLException;
 import java.util.HashMap;
 
 /** Records a tracing span for each statement, with its SQL but without its values. */
@@ -24,21 +21,17 @@ record StatementSpans(Dialect dialect, SpanRecorder recorder) implements Stateme
         if (!table.isEmpty()) {
             attributes.put("db.collection.name", table);
         }
-        return new SpanRun(recorder.begin((operation + " " + table).strip(), attributes));
-    }
-
-    private static String shortened(String sql) {
-        return sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX) + "...";
-    }
-
-    /** Ends when the database has responded: reading the rows is the work of the program. */
-    private record SpanRun(SpanRecorder.Span span) implements Run {
-        @Override
-        public void responded(@Nullable SQLException failure) {
+        var span = recorder.begin((operation + " " + table).strip(), attributes);
+        // Ends when the database has responded: reading the rows is the work of the program.
+        return failure -> {
             if (failure != null) {
                 span.failed(failure);
             }
             span.close();
-        }
+        };
+    }
+
+    private static String shortened(String sql) {
+        return sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX) + "...";
     }
 }

@@ -34,7 +34,7 @@ final class TableSql {
         this.update = update(columns);
         this.selectRows = "select " + names(columns) + " from " + this.table;
         this.get = byKey(selectRows);
-        this.delete = byKey("delete from " + this.table);
+        this.delete = byKey(deleteRows());
     }
 
     /** The schema is part of the name: {@code sales.t_order}. */
@@ -164,7 +164,7 @@ final class TableSql {
     }
 
     private String newValue(Column<?> column) {
-        var name = dialect.quoted(column.name());
+        var name = quoted(column);
         return column.is(Trait.VERSION)
                 ? name + " = " + table + "." + name + " + 1"
                 : name + " = " + value(name);
@@ -204,8 +204,7 @@ final class TableSql {
                             : " default values";
             return new Statement("insert into " + table + defaults, parameters(set));
         }
-        var values =
-                set.stream().map(each -> each.type().placeholder(dialect)).collect(joining(", "));
+        var values = set.stream().map(this::placeholder).collect(joining(", "));
         var sql = "insert into " + table + " (" + names(set) + ")" + VALUES + "(" + values + ")";
         return new Statement(sql, parameters(set));
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Delivers stored events to the broker: sequentially within one topic and key, otherwise
@@ -96,25 +97,9 @@ final class Dispatcher implements AutoCloseable {
 
     /** Waits until the table exists; it is created as soon as the database is reachable. */
     void awaitTable(Duration timeout) {
-        if (isReady) {
-            return;
+        if (!isReady) {
+            await(() -> isReady, ticker.nanos() + timeout.toNanos());
         }
-        long deadline = ticker.nanos() + timeout.toNanos();
-        synchronized (this) {
-            try {
-                for (long remaining = 1;
-                        !isReady && remaining > 0;
-                        remaining = millisUntil(deadline)) {
-                    wait(remaining);
-                }
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    private long millisUntil(long deadline) {
-        return Duration.ofNanos(deadline - ticker.nanos()).toMillis();
     }
 
     /** Delivers the pending events and stops, waiting at most this long. */
@@ -125,18 +110,26 @@ final class Dispatcher implements AutoCloseable {
             notifyAll();
         }
         join(timeout);
-        awaitLeftBehind(deadline);
+        await(leftBehind::isEmpty, deadline);
     }
 
-    private synchronized void awaitLeftBehind(long deadline) {
+    /** As {@link #awaitInterruptibly}, but an interrupt only ends the wait and stays set. */
+    private void await(BooleanSupplier condition, long deadline) {
         try {
-            for (long remaining = millisUntil(deadline);
-                    !leftBehind.isEmpty() && remaining > 0;
-                    remaining = millisUntil(deadline)) {
-                wait(remaining);
-            }
+            awaitInterruptibly(condition, deadline);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void awaitInterruptibly(BooleanSupplier condition, long deadline)
+            throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            long millis = Duration.ofNanos(deadline - ticker.nanos()).toMillis();
+            if (millis <= 0) {
+                return;
+            }
+            wait(millis);
         }
     }
 
@@ -150,7 +143,7 @@ final class Dispatcher implements AutoCloseable {
         wake();
         deliveries.forEach(LaneDelivery::cancel);
         join(POLL_INTERVAL);
-        awaitLeftBehind(ticker.nanos() + POLL_INTERVAL.toNanos());
+        await(leftBehind::isEmpty, ticker.nanos() + POLL_INTERVAL.toNanos());
         worker.close();
     }
 
@@ -215,7 +208,7 @@ final class Dispatcher implements AutoCloseable {
             isDatabaseUnavailable = true;
             LOG.log(
                     Level.WARNING,
-                    "the outbox cannot deliver events until the database is" + " available",
+                    "the outbox cannot deliver events until the database is available",
                     failure);
         }
     }
@@ -371,11 +364,7 @@ final class Dispatcher implements AutoCloseable {
     private void awaitWork() throws InterruptedException {
         long deadline = ticker.nanos() + pause().toNanos();
         synchronized (this) {
-            for (long remaining = millisUntil(deadline);
-                    !isWoken && !isLastRound && remaining > 0;
-                    remaining = millisUntil(deadline)) {
-                wait(remaining);
-            }
+            awaitInterruptibly(() -> isWoken || isLastRound, deadline);
             isWoken = false;
         }
     }

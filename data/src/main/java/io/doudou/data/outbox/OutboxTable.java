@@ -158,13 +158,9 @@ final class OutboxTable {
 
     private List<StoredEvent> lock(int max, long now) {
         var sql =
-                "select "
-                        + EVENT
-                        + " from [doudou_outbox] o where "
-                        + FIRST_OF_LANES
-                        + " limit "
-                        + max;
-        return query(sql + " for update skip locked", OutboxTable::events, now);
+                "select %s from [doudou_outbox] o where %s limit %s for update skip locked"
+                        .formatted(EVENT, FIRST_OF_LANES, max);
+        return query(sql, OutboxTable::events, now);
     }
 
     private List<StoredEvent> lease(int max, long now) {
@@ -316,7 +312,8 @@ final class OutboxTable {
 
     private PreparedStatement prepare(Connection connection, String sql, Object... parameters)
             throws SQLException {
-        var text = BRACKETS.matcher(sql).replaceAll(name -> quoted(name.group(1)));
+        var text =
+                BRACKETS.matcher(sql).replaceAll(name -> database.dialect().quoted(name.group(1)));
         var statement = connection.prepareStatement(text);
         for (int i = 0; i < parameters.length; i++) {
             switch (parameters[i]) {
@@ -326,10 +323,6 @@ final class OutboxTable {
             }
         }
         return statement;
-    }
-
-    private String quoted(String name) {
-        return database.dialect().quoted(name);
     }
 
     /** Reads the rows of a query. */

@@ -138,12 +138,8 @@ public final class Planner {
             } else {
                 columns.add(column.named(other));
                 var description =
-                        "rename the column "
-                                + column.name()
-                                + " of "
-                                + wanted.name()
-                                + " to "
-                                + other;
+                        "rename the column %s of %s to %s"
+                                .formatted(column.name(), wanted.name(), other);
                 var sql = ddl.renameColumn(wanted.name(), column.name(), other);
                 renames.add(Change.of(description, sql));
             }
@@ -267,19 +263,18 @@ public final class Planner {
             if (found.indexes().stream().noneMatch(index::isEquivalent)) {
                 found.indexes().stream()
                         .filter(old -> old.name().equalsIgnoreCase(index.name()))
-                        .forEach(old -> dropIndex(changes, found, old));
+                        .forEach(old -> dropIndex(found, old));
                 addIndex(wanted, index);
             }
         }
-        for (var old : found.indexes()) {
-            boolean isWanted =
-                    old.columns().isEmpty() || declares(wanted, old) || isOfForeignKey(old, found);
-            if (!isWanted && terms.allowDrop()) {
-                dropIndex(drops, found, old);
-            } else if (!isWanted) {
-                skipped.add("drop the index " + old.name() + " of " + found.name());
-            }
-        }
+        dropOrSkip(
+                found.indexes(),
+                old ->
+                        old.columns().isEmpty()
+                                || declares(wanted, old)
+                                || isOfForeignKey(old, found),
+                old -> "drop the index " + old.name() + " of " + found.name(),
+                old -> ddl.dropIndex(found.name(), old));
     }
 
     private static boolean declares(TableDefinition wanted, IndexDefinition old) {
@@ -301,9 +296,9 @@ public final class Planner {
         return table.foreignKeys().stream().anyMatch(key -> key.columns().equals(index.columns()));
     }
 
-    private void dropIndex(List<Change> to, TableDefinition table, IndexDefinition index) {
+    private void dropIndex(TableDefinition table, IndexDefinition index) {
         var description = "drop the index " + index.name() + " of " + table.name();
-        to.add(Change.of(description, ddl.dropIndex(table.name(), index)));
+        changes.add(Change.of(description, ddl.dropIndex(table.name(), index)));
     }
 
     private void changeForeignKeys(TableDefinition found, TableDefinition wanted) {
@@ -389,14 +384,13 @@ public final class Planner {
     }
 
     private boolean needsRebuild(TableDefinition found, TableDefinition normalized) {
-        return normalized.columns().stream()
-                .anyMatch(
-                        desired ->
-                                found.column(desired.name())
-                                        .filter(
-                                                actual ->
-                                                        !actual.named("").equals(desired.named("")))
-                                        .isPresent());
+        for (var desired : normalized.columns()) {
+            var actual = found.column(desired.name());
+            if (actual.isPresent() && !actual.get().named(desired.name()).equals(desired)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void rebuild(TableDefinition found, TableDefinition wanted, SqliteRebuild rebuild) {

@@ -46,12 +46,13 @@ public final class Tables {
     private static int update(Connection connection, List<RecordDescription> records)
             throws SQLException {
         var terms = new Planner.Terms(false, Map.of());
-        var plan = new Planner(Catalog.of(connection), terms).plan(records);
+        var catalog = Catalog.of(connection);
+        var plan = new Planner(catalog, terms).plan(records);
         if (!plan.obstacles().isEmpty()) {
             throw new IllegalStateException(String.join("; ", plan.obstacles()));
         }
         for (var change : plan.changes()) {
-            apply(connection, change);
+            apply(catalog, change);
             LOG.log(Level.INFO, "database: {0}", change.words());
         }
         for (var left : plan.left()) {
@@ -60,23 +61,17 @@ public final class Tables {
         return plan.changes().size();
     }
 
-    private static void apply(Connection connection, Change change) throws SQLException {
+    private static void apply(Catalog catalog, Change change) throws SQLException {
         try {
             for (var sql : change.sql()) {
-                execute(connection, sql);
+                catalog.execute(sql);
             }
         } catch (SQLException failure) {
             // The connection must not return to the pool with its foreign keys switched off.
             if (change.sql().contains(SqliteRebuild.ENFORCE_FOREIGN_KEYS)) {
-                execute(connection, SqliteRebuild.ENFORCE_FOREIGN_KEYS);
+                catalog.execute(SqliteRebuild.ENFORCE_FOREIGN_KEYS);
             }
             throw failure;
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 

@@ -6,17 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** Creates a temporary table to see how the database normalizes a definition. */
-final class TemporaryTables {
+record TemporaryTables(Catalog catalog) {
 
     private static final String NAME = "doudou_sketch";
-
-    private final Catalog catalog;
-    private final Ddl ddl;
-
-    TemporaryTables(Catalog catalog) {
-        this.catalog = catalog;
-        this.ddl = new Ddl(catalog.dialect());
-    }
 
     /** The columns and checks of a table, in their order, as the database spells them. */
     TableDefinition of(TableDefinition wanted) throws SQLException {
@@ -37,6 +29,7 @@ final class TemporaryTables {
                         List.of(),
                         checks,
                         false);
+        var ddl = new Ddl(catalog.dialect());
         catalog.execute(ddl.createTemporary(temporary));
         try {
             return catalog.read(NAME).orElseThrow();
