@@ -54,8 +54,7 @@ class ConditionsTest {
 
     @BeforeEach
     void openDatabase() {
-        database = Database.at(Databases.create(dialect));
-        Tables.update(database, Book.class);
+        database = Databases.open(dialect, Book.class);
         books = BookDao.of(database);
         books.insertAll(
                 List.of(

@@ -60,8 +60,7 @@ class DaoTest {
 
     @BeforeEach
     void openDatabase() {
-        database = Database.at(Databases.create(dialect));
-        Tables.update(database, Book.class, Loan.class, Sample.class);
+        database = Databases.open(dialect, Book.class, Loan.class, Sample.class);
         books = BookDao.of(database);
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.data.schema.Tables;
 import io.doudou.testkit.DatabaseServer;
 
 import java.io.IOException;
@@ -15,6 +16,13 @@ public final class Databases {
     private static final Map<Dialect, DatabaseServer> SERVERS = new EnumMap<>(Dialect.class);
 
     private Databases() {}
+
+    /** Opens a new database with the tables of these records. */
+    static Database open(Dialect dialect, Class<?>... records) {
+        var database = Database.at(create(dialect));
+        Tables.update(database, records);
+        return database;
+    }
 
     /** The JDBC URL of a new database for one test. */
     public static String create(Dialect dialect) {

@@ -29,8 +29,7 @@ class FailuresTest {
     @ParameterizedTest
     @EnumSource(Dialect.class)
     void aViolatedConstraintIsNamed(Dialect dialect) {
-        try (var database = Database.at(Databases.create(dialect))) {
-            Tables.update(database, Book.class, Review.class);
+        try (var database = Databases.open(dialect, Book.class, Review.class)) {
             var book = BookDao.of(database).insert(Book.of("Dune", "Herbert", "12.50"));
             var reviews = ReviewDao.of(database);
             var first = reviews.insert(new Review(0, book.id(), "Ada", 5, "ignored"));
@@ -92,9 +91,7 @@ class FailuresTest {
 
     /** Both transactions read the balance before either writes it, so one of them conflicts. */
     @ParameterizedTest
-    @EnumSource(
-            value = Dialect.class,
-            names = {"POSTGRES", "H2"})
+    @EnumSource(names = {"POSTGRES", "H2"})
     void aConflictingTransactionIsRetried(Dialect dialect) throws Exception {
         try (var database = Database.at(Databases.create(dialect));
                 var users = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -181,8 +178,7 @@ class FailuresTest {
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL"})
     void aTableInLatin1StoresItsLettersAndRefusesOthers(Dialect dialect) {
-        try (var database = Database.at(Databases.create(dialect))) {
-            Tables.update(database, Word.class);
+        try (var database = Databases.open(dialect, Word.class)) {
             database.jooq().execute("alter table `Order` convert to character set latin1");
             var words = WordDao.of(database);
             var street = new Word("Stra\u00dfe", "\u00e9", null, 1);
@@ -198,8 +194,7 @@ class FailuresTest {
     @ParameterizedTest
     @EnumSource(names = {"H2", "MARIADB", "MYSQL"})
     void anInvalidEnumValueIsAClientError(Dialect dialect) {
-        try (var database = Database.at(Databases.create(dialect))) {
-            Tables.update(database, Word.class);
+        try (var database = Databases.open(dialect, Word.class)) {
             database.jooq()
                     .execute(
                             dialect == Dialect.H2

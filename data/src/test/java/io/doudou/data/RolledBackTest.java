@@ -1,10 +1,8 @@
 package io.doudou.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.jooq.impl.DSL.noCondition;
-
-import io.doudou.data.schema.Tables;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,14 +13,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Each test starts with the same database content. */
 class RolledBackTest {
 
-    private static final Database DATABASE = Database.at(Databases.create(Dialect.H2));
+    private static final Database DATABASE = Databases.open(Dialect.H2, Book.class);
     private static final BookDao BOOKS = BookDao.of(DATABASE);
 
     @RegisterExtension final RolledBack rolledBack = RolledBack.of(DATABASE);
 
     @BeforeAll
-    static void createTables() {
-        Tables.update(DATABASE, Book.class);
+    static void insertABook() {
         BOOKS.insert(Book.of("Dune", "Herbert", "12.50"));
     }
 
@@ -40,14 +37,12 @@ class RolledBackTest {
         var handler =
                 Thread.ofVirtual().start(() -> BOOKS.insert(Book.of("Ivanhoe", "Scott", "7")));
         handler.join();
-        assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(
-                        () ->
-                                DATABASE.transaction(
-                                        () -> {
-                                            BOOKS.deleteWhere(noCondition());
-                                            throw new IllegalStateException("no");
-                                        }));
+        Database.Action<RuntimeException> failing =
+                () -> {
+                    BOOKS.deleteWhere(noCondition());
+                    throw new IllegalStateException("no");
+                };
+        assertThatIllegalStateException().isThrownBy(() -> DATABASE.transaction(failing));
         assertThat(BOOKS.count(noCondition())).isEqualTo(3);
         assertThat(BOOKS.deleteWhere(noCondition())).isEqualTo(3);
     }

@@ -5,8 +5,6 @@ import static io.doudou.data.WordTable.WORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.jooq.impl.DSL.noCondition;
 
-import io.doudou.data.schema.Tables;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,8 +38,7 @@ class SqlInjectionTest {
 
     @BeforeEach
     void openDatabase() {
-        database = Database.at(Databases.create(dialect));
-        Tables.update(database, Word.class);
+        database = Databases.open(dialect, Word.class);
         words = WordDao.of(database);
         words.insert(new Word("bystander", "a", "b", 1));
     }

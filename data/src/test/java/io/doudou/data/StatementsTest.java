@@ -96,8 +96,7 @@ class StatementsTest {
                         }
                     };
                 };
-        try (var database = Database.at(Databases.create(Dialect.H2))) {
-            Tables.update(database, Book.class);
+        try (var database = Databases.open(Dialect.H2, Book.class)) {
             database.recordSpans(recorder);
             var books = BookDao.of(database);
             books.insert(Book.of("Dune", "Herbert", "12.50"));
@@ -122,8 +121,7 @@ class StatementsTest {
     @ParameterizedTest
     @EnumSource(Dialect.class)
     void aTransactionEndsAtItsTimeout(Dialect dialect) {
-        try (var database = Database.at(Databases.create(dialect))) {
-            Tables.update(database, Book.class);
+        try (var database = Databases.open(dialect, Book.class)) {
             var books = BookDao.of(database);
             var terms = Transaction.PLAIN.within(Duration.ofMillis(300));
             Database.Action<RuntimeException> work =

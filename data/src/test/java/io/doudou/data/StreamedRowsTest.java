@@ -3,11 +3,12 @@ package io.doudou.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.jooq.impl.DSL.noCondition;
 
+import io.doudou.testkit.JavaLauncher;
+
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -35,7 +36,9 @@ class StreamedRowsTest {
                         ? "jdbc:h2:file:" + folder.resolve("db") + ";DATABASE_TO_LOWER=TRUE"
                         : Databases.create(dialect);
         createLongView(url);
-        var program = start(url);
+        var command = JavaLauncher.plainCommand(Program.class.getName(), MEMORY);
+        command.add(url);
+        var program = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var output = program.getInputStream()) {
             assertThat(new String(output.readAllBytes(), StandardCharsets.UTF_8))
                     .contains("characters: " + ALL_CHARS);
@@ -56,20 +59,6 @@ class StreamedRowsTest {
                     "create view chapter as select 1 as id, part.content as text"
                             + " from part cross join part other");
         }
-    }
-
-    private static Process start(String url) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        MEMORY,
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName(),
-                        url)
-                .redirectErrorStream(true)
-                .start();
     }
 
     /** Streams the rows and adds up their lengths. */

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.jooq.impl.DSL.count;
 
 import io.doudou.data.Transaction.Isolation;
-import io.doudou.data.schema.Tables;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -17,11 +17,11 @@ import java.util.List;
 /** The examples of docs/data.md. */
 class TourTest {
 
-    private final Database database = Database.at(Databases.create(Dialect.H2));
+    @AutoClose
+    private final Database database = Databases.open(Dialect.H2, Book.class, Review.class);
 
     @Test
     void whatADaoDoes() {
-        Tables.update(database, Book.class, Review.class);
         // region: dao
         var books = BookDao.of(database);
         var dune = books.insert(Book.of("Dune", "Herbert", "12.50")); // with its generated id
@@ -60,6 +60,5 @@ class TourTest {
                         .fetchMap(BOOK.TITLE, count());
         // endregion
         assertThat(stars).containsEntry("Dune Messiah", 1);
-        database.close();
     }
 }

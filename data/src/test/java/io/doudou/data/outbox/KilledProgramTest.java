@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Receiver;
-import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
-import io.doudou.fault.Cancelled;
+import io.doudou.testkit.JavaLauncher;
+import io.doudou.testkit.Messaging;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
@@ -18,10 +17,8 @@ import org.junit.jupiter.api.Timeout;
 
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Events of a program that is killed are delivered by the next one. */
@@ -35,27 +32,19 @@ class KilledProgramTest {
         try (var database = Database.at(url)) {
             new OutboxTable(database, Ticker.system()).create();
         }
+        var command = JavaLauncher.plainCommand(Program.class.getName());
+        command.add(url);
         var program =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Program.class.getName(),
-                                url)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try (var output = program.inputReader(StandardCharsets.UTF_8)) {
             awaitLine(output, "committed, delivering, and in the next transaction");
         } finally {
             program.destroyForcibly().waitFor();
         }
 
-        var received = new LinkedBlockingQueue<String>();
         try (var database = Database.at(url);
                 var broker = Broker.inMemory(Ticker.system(), new Random(7))) {
-            broker.subscribe(
-                    "orders", delivery -> received.add(delivery.message().text()), Terms.alone());
+            var received = Messaging.received(broker, "orders", Terms.alone());
             try (var outbox = Outbox.of(database, broker)) {
                 assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("committed");
                 outbox.publish("orders", Message.of("later"));
@@ -74,11 +63,12 @@ class KilledProgramTest {
     static final class Program {
 
         public static void main(String[] arguments) throws Exception {
-            var delivering = new CountDownLatch(1);
+            var broker = new RefusingBroker(Broker.inMemory(Ticker.system(), new Random(7)));
+            broker.block("committed");
             var database = Database.at(arguments[0]);
-            var outbox = Outbox.of(database, new SlowBroker(delivering));
+            var outbox = Outbox.of(database, broker);
             database.transaction(() -> outbox.publish("orders", Message.of("committed")));
-            delivering.await();
+            broker.awaitBlocked();
             database.transaction(
                     () -> {
                         outbox.publish("orders", Message.of("undone"));
@@ -86,27 +76,5 @@ class KilledProgramTest {
                         new CountDownLatch(1).await();
                     });
         }
-    }
-
-    /** A broker that blocks forever when publishing. */
-    private record SlowBroker(CountDownLatch delivering) implements Broker {
-
-        @Override
-        public void publish(String topic, Message message) {
-            delivering.countDown();
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException stopped) {
-                throw new Cancelled("stopped", stopped);
-            }
-        }
-
-        @Override
-        public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-            throw new IllegalStateException("nobody subscribes here");
-        }
-
-        @Override
-        public void close() {}
     }
 }

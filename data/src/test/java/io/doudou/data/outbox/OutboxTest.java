@@ -3,8 +3,8 @@ package io.doudou.data.outbox;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
@@ -13,6 +13,7 @@ import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.figure.Figure;
+import io.doudou.testkit.Messaging;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +43,8 @@ class OutboxTest {
 
     private final Broker memory = Broker.inMemory(Ticker.system(), new Random(7));
     private final RefusingBroker broker = new RefusingBroker(memory);
-    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received =
+            Messaging.received(memory, "orders", Terms.alone());
 
     private String url;
     private Database database;
@@ -55,8 +57,6 @@ class OutboxTest {
         // Loads the driver, because the outbox waits only a few seconds for its table.
         database.jdbc(Connection::getAutoCommit);
         outbox = Outbox.of(database, broker);
-        memory.subscribe(
-                "orders", delivery -> received.add(delivery.message().text()), Terms.alone());
     }
 
     @AfterEach
@@ -80,14 +80,12 @@ class OutboxTest {
 
     @Test
     void anEventIsDeliveredOnlyIfItsTransactionCommits() throws Exception {
-        assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(
-                        () ->
-                                database.transaction(
-                                        () -> {
-                                            publish("undone");
-                                            throw new IllegalStateException("changed my mind");
-                                        }));
+        Database.Action<RuntimeException> failing =
+                () -> {
+                    publish("undone");
+                    throw new IllegalStateException("changed my mind");
+                };
+        assertThatIllegalStateException().isThrownBy(() -> database.transaction(failing));
         database.transaction(
                 () -> {
                     publish("one");
@@ -153,7 +151,7 @@ class OutboxTest {
         awaitWaiting(2);
         assertThat(figure("doudou_outbox_failing")).isEqualTo(1);
         assertThat(outbox.checks().getFirst().critical()).isFalse();
-        assertThatExceptionOfType(IllegalStateException.class)
+        assertThatIllegalStateException()
                 .isThrownBy(() -> outbox.checks().getFirst().inspection().look(null))
                 .withMessageContaining("orders with key 7")
                 .withMessageContaining("this broker refuses bad");

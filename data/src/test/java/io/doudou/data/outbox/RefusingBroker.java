@@ -17,6 +17,7 @@ final class RefusingBroker implements Broker {
 
     private final Broker broker;
     private final List<String> published = new CopyOnWriteArrayList<>();
+    private final CountDownLatch blocked = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private volatile String refused = "";
     private volatile String slow = "";
@@ -33,6 +34,10 @@ final class RefusingBroker implements Broker {
     /** Blocks messages with this text until {@link #release} is called. */
     void block(String text) {
         slow = text;
+    }
+
+    void awaitBlocked() throws InterruptedException {
+        blocked.await();
     }
 
     void release() {
@@ -57,6 +62,7 @@ final class RefusingBroker implements Broker {
     }
 
     private void awaitRelease() {
+        blocked.countDown();
         try {
             released.await();
         } catch (InterruptedException stopped) {

@@ -32,7 +32,7 @@ class PlannerTest {
             var first = plan(connection);
             assertThat(first.changes()).isNotEmpty();
             execute(connection, first);
-            assertThat(plan(connection)).isEqualTo(new Plan(List.of(), List.of(), List.of()));
+            assertThat(plan(connection)).isEqualTo(NOTHING);
         }
     }
 
@@ -139,16 +139,14 @@ class PlannerTest {
     void aRebuiltSqliteTableKeepsWhatItsRecordDoesNotDeclare() throws Exception {
         var names = "select name from sqlite_master where tbl_name = 'item' and type <> 'table'";
         try (var connection = DriverManager.getConnection(Databases.create(Dialect.SQLITE))) {
-            for (var sql :
-                    List.of(
-                            "create table word (text varchar(50) primary key)",
-                            "create table item (id bigint not null primary key, name varchar(50)"
-                                    + " unique references word, constraint named check (id > 0))",
-                            "create index plain on item (name desc, id)",
-                            "create index lowered on item (lower(name))",
-                            "create trigger noted after insert on item begin select 1; end")) {
-                execute(connection, sql);
-            }
+            execute(
+                    connection,
+                    "create table word (text varchar(50) primary key)",
+                    "create table item (id bigint not null primary key, name varchar(50)"
+                            + " unique references word, constraint named check (id > 0))",
+                    "create index plain on item (name desc, id)",
+                    "create index lowered on item (lower(name))",
+                    "create trigger noted after insert on item begin select 1; end");
             var plan = plan(connection, PARENT, false);
             execute(connection, plan);
             assertThat(texts(connection, names))
@@ -287,11 +285,8 @@ class PlannerTest {
     private static Plan plan(Connection connection, String description, boolean allowDrop)
             throws SQLException {
         var terms = new Planner.Terms(allowDrop, Map.of("item.note", "remark"));
-        return new Planner(Catalog.of(connection), terms)
-                .plan(
-                        List.of(
-                                RecordDescription.parse(
-                                        description.getBytes(StandardCharsets.UTF_8))));
+        var record = RecordDescription.parse(description.getBytes(StandardCharsets.UTF_8));
+        return new Planner(Catalog.of(connection), terms).plan(List.of(record));
     }
 
     private static Plan plan(Connection connection) throws SQLException, IOException {
@@ -301,14 +296,13 @@ class PlannerTest {
     }
 
     private static void execute(Connection connection, Plan plan) throws SQLException {
-        for (var sql : plan.sql()) {
-            execute(connection, sql);
-        }
+        execute(connection, plan.sql().toArray(String[]::new));
     }
 
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute(sql);
+    private static void execute(Connection connection, String... statements) throws SQLException {
+        var catalog = Catalog.of(connection);
+        for (var sql : statements) {
+            catalog.execute(sql);
         }
     }
 
