@@ -15,11 +15,6 @@ record DaoAccess(ItemDao items) implements DataAccess {
     }
 
     @Override
-    public String name() {
-        return "doudou";
-    }
-
-    @Override
     public long insert(Item item) {
         return items.insert(item).id();
     }

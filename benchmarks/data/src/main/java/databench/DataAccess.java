@@ -5,8 +5,6 @@ import java.util.List;
 /** One implementation of the benchmarked operations: plain JDBC or a library. */
 interface DataAccess extends AutoCloseable {
 
-    String name();
-
     /** Inserts one row, and returns its generated id. */
     long insert(Item item) throws Exception;
 

@@ -110,21 +110,20 @@ public final class DataBench {
         try (var database = Database.at(url);
                 pool) {
             Tables.update(database, Item.class);
-            var libraries =
-                    new ArrayList<DataAccess>(
-                            List.of(new JdbcAccess(pool), new DaoAccess(database)));
+            var jdbc = new JdbcAccess(pool);
+            var libraries = new LinkedHashMap<String, DataAccess>();
+            libraries.put("jdbc", jdbc);
+            libraries.put("doudou", new DaoAccess(database));
             if (!isDaoOnly) {
-                libraries.add(new JooqAccess(DSL.using(pool, dialect)));
-                libraries.add(new HibernateAccess(url));
+                libraries.put("jooq", new JooqAccess(DSL.using(pool, dialect)));
+                libraries.put("hibernate", new HibernateAccess(url));
             }
-            var scenarios = scenarios();
-            for (var scenario : scenarios.entrySet()) {
+            for (var scenario : scenarios().entrySet()) {
                 boolean isWriting = WRITING.contains(scenario.getKey());
                 Cleaning cleaning =
                         isWriting ? () -> database.jooq().truncate("item").execute() : () -> {};
                 if (!isWriting && database.jooq().fetchCount(DSL.table("item")) == 0) {
-                    libraries.getFirst().insertAll(items());
-                    firstId = libraries.getFirst().select(1).getFirst().id();
+                    fill(jdbc);
                 }
                 print(
                         system,
@@ -133,23 +132,24 @@ public final class DataBench {
                         Measurement.compare(libraries, scenario.getValue(), cleaning, rounds));
             }
             if (isWanted("service", SCENARIOS)) {
-                service(system, database, pool);
+                service(system, database, jdbc);
             }
-            for (var library : libraries) {
-                library.close();
-            }
+            libraries.values().forEach(DataAccess::close);
         }
     }
 
-    private void service(String system, Database database, HikariDataSource pool) throws Exception {
-        var jdbc = new JdbcAccess(pool);
+    private void service(String system, Database database, JdbcAccess jdbc) throws Exception {
         if (firstId == 0) {
-            jdbc.insertAll(items());
-            firstId = jdbc.select(1).getFirst().id();
+            fill(jdbc);
         }
         var cost = new ServiceCost(ItemDao.of(database), jdbc, firstId).measure(rounds);
         System.out.printf("data.%s.service.us=%.2f%n", system, cost[1]);
         printResult("data.%s.service.ratio=%.2f".formatted(system, cost[1] / cost[0]));
+    }
+
+    private void fill(JdbcAccess jdbc) throws Exception {
+        jdbc.insertAll(items());
+        firstId = jdbc.select(1).getFirst().id();
     }
 
     private static List<Item> items() {

@@ -7,8 +7,10 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
+import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.query.Query;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -66,11 +68,6 @@ record HibernateAccess(SessionFactory sessions) implements DataAccess {
     }
 
     @Override
-    public String name() {
-        return "hibernate";
-    }
-
-    @Override
     public long insert(Item item) {
         return sessions.fromTransaction(
                 session -> {
@@ -93,32 +90,15 @@ record HibernateAccess(SessionFactory sessions) implements DataAccess {
 
     @Override
     public List<Item> select(int stock) {
-        return sessions.fromSession(
-                session ->
-                        session
-                                .createQuery("from Item where stock < ?1 order by id", Row.class)
-                                .setParameter(1, stock)
-                                .getResultList()
-                                .stream()
-                                .map(HibernateAccess::item)
-                                .toList());
+        return sessions.fromSession(session -> items(withLowerStock(session, stock)));
     }
 
     @Override
     public long page(int stock, int page) {
         return sessions.fromSession(
                 session -> {
-                    var items =
-                            session
-                                    .createQuery(
-                                            "from Item where stock < ?1 order by id", Row.class)
-                                    .setParameter(1, stock)
-                                    .setFirstResult((page - 1) * 20)
-                                    .setMaxResults(20)
-                                    .getResultList()
-                                    .stream()
-                                    .map(HibernateAccess::item)
-                                    .toList();
+                    var rows = withLowerStock(session, stock).setFirstResult((page - 1) * 20);
+                    var items = items(rows.setMaxResults(20));
                     return items.size()
                             + session.createQuery(
                                             "select count(*) from Item where stock < ?1",
@@ -126,6 +106,15 @@ record HibernateAccess(SessionFactory sessions) implements DataAccess {
                                     .setParameter(1, stock)
                                     .getSingleResult();
                 });
+    }
+
+    private static Query<Row> withLowerStock(Session session, int stock) {
+        return session.createQuery("from Item where stock < ?1 order by id", Row.class)
+                .setParameter(1, stock);
+    }
+
+    private static List<Item> items(Query<Row> query) {
+        return query.getResultList().stream().map(HibernateAccess::item).toList();
     }
 
     @Override

@@ -22,11 +22,6 @@ record JdbcAccess(DataSource pool) implements DataAccess {
     private static final String SELECT = "select id, " + COLUMNS + " from item where ";
 
     @Override
-    public String name() {
-        return "jdbc";
-    }
-
-    @Override
     public long insert(Item item) throws SQLException {
         try (var connection = pool.getConnection();
                 var statement = connection.prepareStatement(INSERT, new String[] {"id"})) {

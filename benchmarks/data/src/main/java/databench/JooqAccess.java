@@ -14,53 +14,35 @@ import java.util.List;
 /** jOOQ as its manual shows it. */
 record JooqAccess(DSLContext jooq) implements DataAccess {
 
-    @Override
-    public String name() {
-        return "jooq";
-    }
-
     private InsertValuesStep6<Record, String, String, LocalDate, BigDecimal, Integer, Instant>
-            into() {
+            insertOf(Item item) {
         return jooq.insertInto(
-                ITEM,
-                ITEM.TITLE,
-                ITEM.AUTHOR,
-                ITEM.PUBLISHED,
-                ITEM.PRICE,
-                ITEM.STOCK,
-                ITEM.CHANGED);
-    }
-
-    @Override
-    public long insert(Item item) {
-        return into().values(
+                        ITEM,
+                        ITEM.TITLE,
+                        ITEM.AUTHOR,
+                        ITEM.PUBLISHED,
+                        ITEM.PRICE,
+                        ITEM.STOCK,
+                        ITEM.CHANGED)
+                .values(
                         item.title(),
                         item.author(),
                         item.published(),
                         item.price(),
                         item.stock(),
-                        item.changed())
-                .returningResult(ITEM.ID)
-                .fetchSingle()
-                .value1();
+                        item.changed());
+    }
+
+    @Override
+    public long insert(Item item) {
+        return insertOf(item).returningResult(ITEM.ID).fetchSingle().value1();
     }
 
     @Override
     public int insertAll(List<Item> items) {
         jooq.transaction(
                 transaction -> {
-                    var any = Item.number(0);
-                    var batch =
-                            transaction
-                                    .dsl()
-                                    .batch(
-                                            into().values(
-                                                            any.title(),
-                                                            any.author(),
-                                                            any.published(),
-                                                            any.price(),
-                                                            any.stock(),
-                                                            any.changed()));
+                    var batch = transaction.dsl().batch(insertOf(Item.number(0)));
                     for (var item : items) {
                         batch.bind(
                                 item.title(),

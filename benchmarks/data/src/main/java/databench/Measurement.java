@@ -33,16 +33,16 @@ record Measurement(double cpu, double time, double bytes, double[] calls) {
      * @param cleaning runs after each round, and is not measured
      */
     static Map<String, Measurement> compare(
-            List<? extends DataAccess> libraries, Work work, Cleaning cleaning, int rounds)
+            Map<String, DataAccess> libraries, Work work, Cleaning cleaning, int rounds)
             throws Exception {
-        for (var library : libraries) {
+        for (var library : libraries.values()) {
             warm(library, work, cleaning);
         }
         var all = new LinkedHashMap<String, List<Measurement>>();
         for (int round = 0; round < rounds; round++) {
-            for (var library : libraries) {
-                all.computeIfAbsent(library.name(), _ -> new ArrayList<>())
-                        .add(measureRound(library, work));
+            for (var library : libraries.entrySet()) {
+                all.computeIfAbsent(library.getKey(), _ -> new ArrayList<>())
+                        .add(measureRound(library.getValue(), work));
             }
             cleaning.run();
         }

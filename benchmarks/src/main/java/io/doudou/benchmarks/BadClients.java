@@ -46,29 +46,21 @@ final class BadClients implements AutoCloseable {
         void act(Socket socket, int port) throws IOException;
     }
 
-    private BadClients(IntUnaryOperator ports) {
-        this.ports = ports;
-    }
-
     /**
      * Starts the clients.
      *
      * @param ports maps a client's number to the local port that it connects to
      */
-    static BadClients start(IntUnaryOperator ports) {
-        var clients = new BadClients(ports);
+    BadClients(IntUnaryOperator ports) {
+        this.ports = ports;
         for (var kind : KINDS) {
             var count = new LongAdder();
-            clients.counts.put(kind.name(), count);
+            counts.put(kind.name(), count);
             for (int i = 0; i < kind.clients(); i++) {
                 var number = i;
-                clients.threads.add(
-                        Thread.ofPlatform()
-                                .daemon()
-                                .start(() -> clients.repeat(kind, number, count)));
+                threads.add(Thread.ofPlatform().daemon().start(() -> repeat(kind, number, count)));
             }
         }
-        return clients;
     }
 
     private void repeat(Kind kind, int number, LongAdder count) {

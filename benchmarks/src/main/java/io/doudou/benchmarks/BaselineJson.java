@@ -5,8 +5,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,9 +25,7 @@ final class BaselineJson {
             int pageNo = 0;
             int size = 0;
             in.nextToken();
-            for (@Nullable String name = in.nextFieldName();
-                    name != null;
-                    name = in.nextFieldName()) {
+            for (var name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                 var value = in.nextToken();
                 switch (name) {
                     case "filter" -> filter = value == JsonToken.VALUE_NULL ? null : in.getText();
@@ -51,9 +47,7 @@ final class BaselineJson {
             var email = "";
             int age = 0;
             in.nextToken();
-            for (@Nullable String field = in.nextFieldName();
-                    field != null;
-                    field = in.nextFieldName()) {
+            for (var field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
                 in.nextToken();
                 switch (field) {
                     case "id" -> id = in.getLongValue();

@@ -14,7 +14,7 @@ import java.util.Map;
  * with the raw engine, one that ends in {@code peer} with the Vert.x web service. {@code --only}
  * selects scenarios.
  */
-final class Bench {
+record Bench(Plan plan, LoadGenerator generator, List<String> scenarios, Report report) {
 
     /** Management pages and metrics are on, as they would be in production. */
     static final Map<String, String> SERVICE =
@@ -22,23 +22,9 @@ final class Bench {
 
     private static final List<String> SCENARIOS = List.of("post", "get", "gateway", "start");
 
-    private final Plan plan;
-    private final LoadGenerator generator;
-    private final List<String> scenarios;
-    private final Report report = new Report();
-
-    private Bench(Plan plan, LoadGenerator generator, List<String> scenarios) {
-        this.plan = plan;
-        this.generator = generator;
-        this.scenarios = scenarios;
-    }
-
     static void run(List<String> arguments) throws IOException {
-        var bench =
-                new Bench(
-                        Plan.of(arguments),
-                        LoadGenerator.best(),
-                        Parts.selected(arguments, SCENARIOS));
+        var scenarios = Parts.selected(arguments, SCENARIOS);
+        var bench = new Bench(Plan.of(arguments), LoadGenerator.best(), scenarios, new Report());
         bench.http();
         bench.report.end(arguments, bench.generator);
     }

@@ -73,7 +73,7 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
 
     private void measure(BrokerCase brokerCase) throws IOException, InterruptedException {
         try (var systems = Systems.start(report, brokerCase.systems())) {
-            // The last meeting is that of the server, or gossip for a broker that needs none.
+            // The last backend is the server's, or gossip for a broker that needs no server.
             if (systems.servers().size() == brokerCase.systems().size()) {
                 compare(brokerCase, systems.backends().getLast());
             }

@@ -87,8 +87,7 @@ final class FairBench {
     }
 
     private static List<Outcome> load(ServerProcess server, Duration time) throws IOException {
-        var requests =
-                KINDS.stream().map(kind -> PacedRequests.start(server.port(), kind)).toList();
+        var requests = KINDS.stream().map(kind -> new PacedRequests(server.port(), kind)).toList();
         Pause.of(time);
         requests.forEach(PacedRequests::sendNoMore);
         var outcomes = new ArrayList<Outcome>();
@@ -100,7 +99,7 @@ final class FairBench {
 
     private Outcome whileHandlersCompute(ServerProcess server) throws IOException {
         var handlers = PER_CORE * Runtime.getRuntime().availableProcessors();
-        try (var waiting = PacedRequests.start(server.port(), WAITING);
+        try (var waiting = new PacedRequests(server.port(), WAITING);
                 var threads = Executors.newCachedThreadPool()) {
             Pause.of(Duration.ofSeconds(1));
             waiting.sendNoMore();

@@ -12,7 +12,7 @@ import java.util.Map;
  * manual shows. Startup is measured as CPU time until the first response, because wall-clock time
  * depends on the machine's other load.
  */
-final class FrameworksBench {
+record FrameworksBench(Plan plan, Report report) {
 
     private static final BenchRequest GREETING = BenchRequest.get("/greeting?name=Ada");
 
@@ -26,15 +26,8 @@ final class FrameworksBench {
                     new Framework("micronaut", "benchmarks/frameworks/micronaut/target/hello.jar"),
                     new Framework("spring", "benchmarks/frameworks/spring/target/hello.jar"));
 
-    private final Plan plan;
-    private final Report report = new Report();
-
-    private FrameworksBench(Plan plan) {
-        this.plan = plan;
-    }
-
     static void run(List<String> arguments) throws IOException {
-        var bench = new FrameworksBench(Plan.of(arguments));
+        var bench = new FrameworksBench(Plan.of(arguments), new Report());
         for (var framework : FRAMEWORKS) {
             bench.starts(framework);
         }

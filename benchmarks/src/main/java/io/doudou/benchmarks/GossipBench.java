@@ -17,7 +17,7 @@ import java.util.stream.Gatherers;
  * they need the CPU; everything else is mostly waiting and is measured together. A change that has
  * not reached all members within 20 s counts as infinite; the median shows if that is usual.
  */
-final class GossipBench {
+record GossipBench(GossipPlan plan, Report report) {
 
     private static final int MEMBERS = 50;
 
@@ -26,16 +26,8 @@ final class GossipBench {
 
     private static final double KB = 1024;
 
-    private final GossipPlan plan;
-    private final Report report = new Report();
-
-    private GossipBench(GossipPlan plan) {
-        this.plan = plan;
-    }
-
     static void run(List<String> arguments) throws IOException, InterruptedException {
-        var quick = arguments.contains("--quick");
-        var bench = new GossipBench(quick ? GossipPlan.quick() : GossipPlan.full());
+        var bench = new GossipBench(GossipPlan.of(arguments), new Report());
         if (arguments.contains("--packets")) {
             bench.packets();
         } else {

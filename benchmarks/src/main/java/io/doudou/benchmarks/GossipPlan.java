@@ -1,6 +1,7 @@
 package io.doudou.benchmarks;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The timing of the gossip benchmark: about 2.5 minutes with {@code --quick}, otherwise eight.
@@ -17,13 +18,11 @@ import java.time.Duration;
  */
 record GossipPlan(int bursts, Duration warm, Duration idle, int changes, Duration flood) {
 
-    static GossipPlan quick() {
-        return new GossipPlan(
-                2, Duration.ofSeconds(30), Duration.ofMinutes(1), 2, Duration.ofSeconds(2));
-    }
-
-    static GossipPlan full() {
-        return new GossipPlan(
-                5, Duration.ofMinutes(1), Duration.ofMinutes(4), 5, Duration.ofSeconds(8));
+    static GossipPlan of(List<String> arguments) {
+        return arguments.contains("--quick")
+                ? new GossipPlan(
+                        2, Duration.ofSeconds(30), Duration.ofMinutes(1), 2, Duration.ofSeconds(2))
+                : new GossipPlan(
+                        5, Duration.ofMinutes(1), Duration.ofMinutes(4), 5, Duration.ofSeconds(8));
     }
 }

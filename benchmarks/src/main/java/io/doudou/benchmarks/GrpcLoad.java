@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A gRPC load generator: calls one method repeatedly on two connections with grpc-java's client,
@@ -36,17 +36,14 @@ final class GrpcLoad implements AutoCloseable {
      * @param method as in a path: {@code usersvc.UserService/GetUser}
      */
     GrpcLoad(int port, String method, byte[] request) {
-        this.connections =
-                IntStream.range(0, CONNECTIONS)
-                        .mapToObj(
-                                each ->
-                                        NettyChannelBuilder.forAddress("127.0.0.1", port)
-                                                .usePlaintext()
-                                                .directExecutor()
-                                                .build())
-                        .toList();
+        this.connections = Stream.generate(() -> connect(port)).limit(CONNECTIONS).toList();
         this.method = BaselineMessages.unary(method, new Bytes(), new Bytes());
         this.request = request;
+    }
+
+    private static ManagedChannel connect(int port) {
+        var builder = NettyChannelBuilder.forAddress("127.0.0.1", port);
+        return builder.usePlaintext().directExecutor().build();
     }
 
     /** Calls for the given time; returns the number of successful calls. */

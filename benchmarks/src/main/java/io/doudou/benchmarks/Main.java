@@ -41,9 +41,9 @@ final class Main {
             case "lonely-systems" -> SystemsBench.runMulticast(Arrays.asList(rest));
             case "zookeeper" -> ZooKeeperHost.run(rest[0], rest[1]);
             case "gossip-nodes" -> GossipNodes.run(rest);
-            case "baseline" -> BaselineServer.run(number("--port", rest));
-            case "baseline-grpc" -> BaselineGrpc.run(number("--port", rest));
-            case "baseline-gateway" -> BaselineGateway.run(number("--port", rest), upstreamPort());
+            case "baseline" -> BaselineServer.run(port(rest));
+            case "baseline-grpc" -> BaselineGrpc.run(port(rest));
+            case "baseline-gateway" -> BaselineGateway.run(port(rest), upstreamPort());
             default -> exitWithUsage();
         }
     }
@@ -106,9 +106,8 @@ final class Main {
         application.serve(HeavyRoutes.of(application.client("heavysvc"))).run();
     }
 
-    private static int number(String option, String[] args) {
-        var at = Arrays.asList(args).indexOf(option);
-        return Integer.parseInt(args[at + 1]);
+    private static int port(String[] args) {
+        return Integer.parseInt(args[Arrays.asList(args).indexOf("--port") + 1]);
     }
 
     /** The baseline gateway reads its upstream from the same setting as a generated client. */

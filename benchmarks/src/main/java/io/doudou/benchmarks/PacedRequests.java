@@ -49,17 +49,11 @@ final class PacedRequests implements AutoCloseable {
             Duration delay,
             boolean isNewConnection) {}
 
-    private PacedRequests(int port, Kind kind) {
+    /** Starts sending. */
+    PacedRequests(int port, Kind kind) {
         this.port = port;
         this.kind = kind;
-        this.pace = Thread.ofPlatform().name("pace").unstarted(this::run);
-    }
-
-    /** Starts sending. */
-    static PacedRequests start(int port, Kind kind) {
-        var requests = new PacedRequests(port, kind);
-        requests.pace.start();
-        return requests;
+        this.pace = Thread.ofPlatform().name("pace").start(this::run);
     }
 
     private void run() {

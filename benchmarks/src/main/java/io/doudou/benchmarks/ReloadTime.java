@@ -80,8 +80,7 @@ final class ReloadTime {
 
     private static Process run(Path folder, Path log, Map<String, String> more, String... words)
             throws IOException {
-        var command = new ArrayList<String>();
-        command.add(COMMAND.toString());
+        var command = new ArrayList<>(List.of(COMMAND.toString()));
         command.addAll(List.of(words));
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.redirectErrorStream(true);

@@ -27,15 +27,23 @@ final class RetainedMemory {
     private static final double KB = 1024;
     private static final Pattern TOTAL = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
 
-    private RetainedMemory() {}
+    private static final String BODY = "{\"id\":7}";
+
+    private final PlainConnection connection;
+    private long sent;
+
+    private RetainedMemory(PlainConnection connection) {
+        this.connection = connection;
+    }
 
     static void measure(ServerProcess server, Report report) throws IOException {
         report.progress("memory: " + CALLS + " calls on one connection");
         var residentMb = server.residentMb();
-        try (var connection = new Connection(server)) {
-            connection.call(WARM);
+        try (var connection = new PlainConnection(server.port(), Duration.ofSeconds(30))) {
+            var caller = new RetainedMemory(connection);
+            caller.call(WARM);
             var before = liveBytes(server);
-            var made = connection.call(CALLS);
+            var made = caller.call(CALLS);
             var retainedKb = Math.max(0, liveBytes(server) - before) / KB;
             report.line(
                     "%-28s %.0f KB of heap more after %d calls, %.0f MB resident before, %.0f"
@@ -57,51 +65,35 @@ final class RetainedMemory {
         return Double.parseDouble(total.group(1));
     }
 
-    /** One connection that speaks go-micro's header protocol. */
-    private static final class Connection implements AutoCloseable {
-        private static final String BODY = "{\"id\":7}";
-        private final PlainConnection http;
-        private long sent;
-
-        Connection(ServerProcess server) throws IOException {
-            http = new PlainConnection(server.port(), Duration.ofSeconds(30));
-        }
-
-        /** Makes {@code count} calls, or as many as the time allows; returns how many. */
-        int call(int count) throws IOException {
-            var end = System.nanoTime() + TIME_MAX.toNanos();
-            int made = 0;
-            while (made < count && System.nanoTime() < end) {
-                var requests = new StringBuilder();
-                for (int i = 0; i < PIPELINED; i++) {
-                    requests.append(request());
-                }
-                http.exchange(requests.toString().getBytes(US_ASCII), PIPELINED);
-                made += PIPELINED;
+    /** Makes {@code count} calls, or as many as the time allows; returns how many. */
+    private int call(int count) throws IOException {
+        var end = System.nanoTime() + TIME_MAX.toNanos();
+        int made = 0;
+        while (made < count && System.nanoTime() < end) {
+            var requests = new StringBuilder();
+            for (int i = 0; i < PIPELINED; i++) {
+                requests.append(request());
             }
-            return made;
+            connection.exchange(requests.toString().getBytes(US_ASCII), PIPELINED);
+            made += PIPELINED;
         }
+        return made;
+    }
 
-        /** A request with a unique number, as real callers send. */
-        private String request() {
-            return """
-            POST / HTTP/1.1\r
-            Host: 127.0.0.1\r
-            Content-Type: application/json\r
-            Micro-Service: usersvc\r
-            Micro-Method: UserService.GetUser\r
-            Micro-Endpoint: UserService.GetUser\r
-            Micro-Id: %d\r
-            Content-Length: %d\r
-            \r
-            %s\
-            """
-                    .formatted(++sent, BODY.length(), BODY);
-        }
-
-        @Override
-        public void close() throws IOException {
-            http.close();
-        }
+    /** A request in go-micro's header protocol, with a unique number as real callers send. */
+    private String request() {
+        return """
+        POST / HTTP/1.1\r
+        Host: 127.0.0.1\r
+        Content-Type: application/json\r
+        Micro-Service: usersvc\r
+        Micro-Method: UserService.GetUser\r
+        Micro-Endpoint: UserService.GetUser\r
+        Micro-Id: %d\r
+        Content-Length: %d\r
+        \r
+        %s\
+        """
+                .formatted(++sent, BODY.length(), BODY);
     }
 }

@@ -14,7 +14,7 @@ import java.util.Random;
  * <p>Each server is a separate local process; those that use multicast DNS run in their own network
  * namespace. Prints progress, one line per measurement, and each result as {@code key=value}.
  */
-final class RpcBench {
+record RpcBench(RpcPlan plan, List<String> parts, LoadGenerator generator, Report report) {
 
     /** The parts that {@code --only} selects, in the order in which they run. */
     private static final List<String> PARTS =
@@ -30,18 +30,9 @@ final class RpcBench {
 
     private static final int SINGLES = 20_000;
 
-    private final RpcPlan plan;
-    private final List<String> parts;
-    private final LoadGenerator generator = LoadGenerator.best();
-    private final Report report = new Report();
-
-    private RpcBench(RpcPlan plan, List<String> parts) {
-        this.plan = plan;
-        this.parts = parts;
-    }
-
     static void run(List<String> arguments) throws IOException, InterruptedException {
-        var bench = new RpcBench(RpcPlan.of(arguments), Parts.selected(arguments, PARTS));
+        var parts = Parts.selected(arguments, PARTS);
+        var bench = new RpcBench(RpcPlan.of(arguments), parts, LoadGenerator.best(), new Report());
         bench.measure(arguments.contains("--quick"));
         bench.report.end(arguments, bench.generator);
     }

@@ -19,8 +19,11 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A server in its own process, and that process's resource usage. Closing stops it with SIGTERM and
  * waits, and is idempotent.
+ *
+ * @param startTime from the start of the process to its first response
  */
-final class ServerProcess implements AutoCloseable {
+record ServerProcess(Process process, int port, Path log, Duration startTime)
+        implements AutoCloseable {
 
     /** The JVM arguments of every server, including the baseline. */
     static final List<String> JVM = List.of("-Xmx256m");
@@ -33,18 +36,6 @@ final class ServerProcess implements AutoCloseable {
     private static final Duration START_MAX = Duration.ofMinutes(5);
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos();
     private static final byte[] OK = "HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII);
-
-    private final Process process;
-    private final int port;
-    private final Path log;
-    private final Duration start;
-
-    private ServerProcess(Process process, int port, Path log, Duration start) {
-        this.process = process;
-        this.port = port;
-        this.log = log;
-        this.start = start;
-    }
 
     /** Starts a server of this jar that serves {@code GET /user}, and waits until it responds. */
     static ServerProcess start(String name, Map<String, String> environment) {
@@ -110,7 +101,7 @@ final class ServerProcess implements AutoCloseable {
             var port = freePort();
             var log = Files.createTempFile("bench-" + name, ".log");
             var begin = System.nanoTime();
-            var process = process(command, environment, port, log);
+            var process = launch(command, environment, port, log);
             awaitReady(process, port, ready, log);
             var start = Duration.ofNanos(System.nanoTime() - begin);
             return new ServerProcess(process, port, log, start);
@@ -159,7 +150,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static Process process(
+    private static Process launch(
             List<String> program, Map<String, String> environment, int port, Path log)
             throws IOException {
         var command = new ArrayList<>(program);
@@ -206,10 +197,6 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    int port() {
-        return port;
-    }
-
     String address() {
         return "127.0.0.1:" + port;
     }
@@ -221,11 +208,6 @@ final class ServerProcess implements AutoCloseable {
     /** Sends a signal by its name, such as {@code KILL}. */
     void signal(String name) throws IOException {
         new ProcessBuilder("kill", "-" + name, "" + pid()).inheritIO().start();
-    }
-
-    /** From the start of the process to its first response. */
-    Duration startTime() {
-        return start;
     }
 
     /** User and system time of the process so far. */

@@ -3,13 +3,13 @@ package io.doudou.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
@@ -60,12 +60,8 @@ final class ServiceJar {
     private static Manifest manifest(JarFile fullJar) throws IOException {
         var manifest = new Manifest(fullJar.getManifest());
         var main = manifest.getMainAttributes();
-        var libraries = new ArrayList<String>();
-        for (var library : main.getValue(Attributes.Name.CLASS_PATH).split(" ")) {
-            if (SERVICE_LIBRARIES.matcher(library).matches()) {
-                libraries.add(library);
-            }
-        }
+        var all = main.getValue(Attributes.Name.CLASS_PATH).split(" ");
+        var libraries = Stream.of(all).filter(SERVICE_LIBRARIES.asMatchPredicate()).toList();
         main.put(Attributes.Name.CLASS_PATH, String.join(" ", libraries));
         return manifest;
     }

@@ -126,7 +126,7 @@ final class Soak {
 
     private void load(Duration time, boolean isRestarting) {
         var end = System.nanoTime() + time.toNanos();
-        try (var bad = BadClients.start(client -> nodes.node(client % NODES).port());
+        try (var bad = new BadClients(client -> nodes.node(client % NODES).port());
                 var gets = new SteadyCalls(() -> users.getUser(1), perSecond - perSecond / POSTS);
                 var posts = new SteadyCalls(() -> users.pageUsers(PAGE), perSecond / POSTS)) {
             for (int turn = 0; System.nanoTime() < end; turn++) {

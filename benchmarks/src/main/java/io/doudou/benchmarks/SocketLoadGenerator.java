@@ -2,7 +2,8 @@ package io.doudou.benchmarks;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -24,13 +25,10 @@ final class SocketLoadGenerator implements LoadGenerator {
     public Load run(int port, BenchRequest benchRequest, Duration duration) {
         var request = benchRequest.bytes(port);
         var end = System.nanoTime() + duration.toNanos();
-        var connections = new ArrayList<Callable<Latencies>>();
-        for (int i = 0; i < CONNECTIONS; i++) {
-            connections.add(() -> connection(port, request, end));
-        }
+        Callable<Latencies> connection = () -> connection(port, request, end);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new Latencies();
-            for (var done : threads.invokeAll(connections)) {
+            for (var done : threads.invokeAll(Collections.nCopies(CONNECTIONS, connection))) {
                 all.add(done.get());
             }
             return all.load(duration);
@@ -70,10 +68,7 @@ final class SocketLoadGenerator implements LoadGenerator {
         }
 
         Load load(Duration duration) {
-            long requests = 0;
-            for (var count : counts) {
-                requests += count;
-            }
+            long requests = Arrays.stream(counts).sum();
             var seconds = duration.toNanos() / 1e9;
             return new Load(
                     requests,

@@ -42,22 +42,18 @@ class SocketLoadGeneratorTest {
 
     @Test
     void responsesAreCounted() {
-        var load =
-                new SocketLoadGenerator()
-                        .run(server.getAddress().getPort(), BenchRequest.getUser(), SHORT);
+        var load = load(BenchRequest.getUser());
         assertThat(load.requests()).isPositive();
         assertThat(load.median()).isPositive().isLessThanOrEqualTo(load.p99());
     }
 
     @Test
     void aRefusedRequestFailsTheLoad() {
-        assertThatThrownBy(
-                        () ->
-                                new SocketLoadGenerator()
-                                        .run(
-                                                server.getAddress().getPort(),
-                                                BenchRequest.postPage(),
-                                                SHORT))
+        assertThatThrownBy(() -> load(BenchRequest.postPage()))
                 .hasRootCauseMessage("answered HTTP/1.1 404 Not Found");
+    }
+
+    private Load load(BenchRequest request) {
+        return new SocketLoadGenerator().run(server.getAddress().getPort(), request, SHORT);
     }
 }
