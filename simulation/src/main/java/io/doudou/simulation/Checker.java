@@ -136,33 +136,26 @@ final class Checker {
     /** Call this at intervals: finds states that have been wrong for too long. */
     void checkPeriodically(long nowNanos) {
         world.running().forEach(this::checkBounds);
-        long kept = bounds.correctionNanos(world.running().size());
-        wrongDeaths.forEach(
-                (observation, since) -> {
-                    var subject = world.living(observation.name);
-                    if (subject == null || !observation.observer.isRunning()) {
-                        return;
-                    }
-                    long calm =
-                            Math.max(
-                                    since,
-                                    Math.max(
-                                            subject.disturbedNanos,
-                                            observation.observer.disturbedNanos));
-                    require(
-                            nowNanos - calm < kept,
-                            () ->
-                                    observation.observer
-                                            + " keeps "
-                                            + observation.name
-                                            + " dead, but it is alive");
-                });
+        long limit = bounds.correctionNanos(world.running().size());
+        wrongDeaths.forEach((death, since) -> checkDeath(death, since, nowNanos, limit));
     }
 
     void require(boolean holds, Supplier<String> claim) {
         if (!holds) {
             violations.add(claim.get());
             timeline.log(world.nowNanos(), "VIOLATION: " + claim.get());
+        }
+    }
+
+    /** A living member may count as dead only for a limited time after the last disturbance. */
+    private void checkDeath(Observation death, long sinceNanos, long nowNanos, long limitNanos) {
+        var subject = world.living(death.name);
+        var observer = death.observer;
+        if (subject != null && observer.isRunning()) {
+            long disturbed = Math.max(subject.disturbedNanos, observer.disturbedNanos);
+            require(
+                    nowNanos - Math.max(sinceNanos, disturbed) < limitNanos,
+                    () -> observer + " keeps " + death.name + " dead, but it is alive");
         }
     }
 

@@ -31,6 +31,9 @@ final class NodeProcess {
     /** The packets that a socket holds while its process is suspended; further ones are lost. */
     private static final int SOCKET_PACKETS_MAX = 400;
 
+    /** How much the clocks of two processes may differ in speed. */
+    private static final double CLOCK_SKEW = 0.002;
+
     private final World world;
     private final String name;
     private final Address address;
@@ -69,7 +72,7 @@ final class NodeProcess {
         this.address = address;
         var random = new SplittableRandom(seed);
         clockOffsetNanos = random.nextLong(1L << 40);
-        clockRate = 1 + world.clockSkew() * (random.nextDouble() - 0.5);
+        clockRate = 1 + CLOCK_SKEW * (random.nextDouble() - 0.5);
         var identity = new Identity(name, address, meta, Versions.STANDARD);
         var limits = Limits.STANDARD.withMembersMax(World.MEMBERS_MAX);
         membership =
@@ -105,7 +108,7 @@ final class NodeProcess {
     }
 
     void start(long now) {
-        call(now, local -> membership.start(local));
+        call(now, membership::start);
     }
 
     void join(long now, Address with) {

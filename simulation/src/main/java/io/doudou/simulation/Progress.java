@@ -5,9 +5,6 @@ import java.io.PrintStream;
 /** Shows the progress of long work at a terminal, on a line that is overwritten. */
 interface Progress {
 
-    /** Shows nothing. */
-    Progress SILENT = text -> {};
-
     /** Shows the progress; an empty text removes the line. */
     void show(String text);
 
@@ -17,6 +14,6 @@ interface Progress {
         var console = System.console();
         return console != null && console.isTerminal()
                 ? text -> terminal.print("\r\033[K" + text)
-                : SILENT;
+                : _ -> {};
     }
 }

@@ -95,7 +95,7 @@ final class Scenario {
                         100 * network.duplication,
                         100 * network.stragglers));
         for (int i = 1; i < size; i++) {
-            world.at(random.nextLong(WARM_UP.toNanos() / 2), now -> addNode(now));
+            world.at(random.nextLong(WARM_UP.toNanos() / 2), this::addNode);
         }
         runChecked(WARM_UP);
         int faults = FAULTS_MIN + random.nextInt(FAULTS_MORE);
@@ -148,7 +148,7 @@ final class Scenario {
         if (comesBack) {
             boolean moves = hasNameServer && random.nextBoolean();
             var address = moves ? world.newAddress() : process.address();
-            long at = world.nowNanos() + seconds(20);
+            long at = world.nowNanos() + upToSeconds(20);
             later(at, now -> restart(now, process.name(), address));
         }
     }
@@ -167,7 +167,7 @@ final class Scenario {
         }
         log(process + " stands still");
         process.suspend();
-        later(nowNanos + seconds(60), now -> resume(now, process));
+        later(nowNanos + upToSeconds(60), now -> resume(now, process));
     }
 
     private void resume(long nowNanos, NodeProcess process) {
@@ -182,7 +182,7 @@ final class Scenario {
         log("the network is partitioned: " + group(0) + " cannot reach " + group(1));
         world.network().partitioned = true;
         later(
-                nowNanos + seconds(90),
+                nowNanos + upToSeconds(90),
                 now -> {
                     log("the network is whole");
                     world.network().partitioned = false;
@@ -202,7 +202,7 @@ final class Scenario {
         from.disturbedNanos = Long.MAX_VALUE / 2;
         to.disturbedNanos = Long.MAX_VALUE / 2;
         later(
-                nowNanos + seconds(30),
+                nowNanos + upToSeconds(30),
                 now -> {
                     log("everything gets from " + from + " to " + to);
                     world.network().restore(from, to);
@@ -216,7 +216,7 @@ final class Scenario {
         world.network().loss = 0.3;
         disturbAll(Long.MAX_VALUE / 2);
         later(
-                nowNanos + seconds(30),
+                nowNanos + upToSeconds(30),
                 now -> {
                     log("less is lost");
                     world.network().loss = before;
@@ -231,9 +231,11 @@ final class Scenario {
         }
         log(process + " leaves");
         process.leave(nowNanos);
-        world.at(nowNanos + seconds(5), _ -> process.end(NodeProcess.State.ENDED));
+        world.at(nowNanos + upToSeconds(5), _ -> process.end(NodeProcess.State.ENDED));
         if (!hasNameServer) {
-            later(nowNanos + seconds(60), now -> restart(now, process.name(), process.address()));
+            later(
+                    nowNanos + upToSeconds(60),
+                    now -> restart(now, process.name(), process.address()));
         }
     }
 
@@ -241,9 +243,7 @@ final class Scenario {
         int packets = random.nextInt(100);
         log("an attacker sends " + packets + " hostile packets");
         for (int i = 0; i < packets; i++) {
-            world.at(
-                    nowNanos + random.nextLong(Duration.ofSeconds(5).toNanos()),
-                    hostile::sendPacket);
+            world.at(nowNanos + upToSeconds(5), hostile::sendPacket);
         }
     }
 
@@ -380,7 +380,7 @@ final class Scenario {
         world.processes().forEach(process -> process.disturbedNanos = nanos);
     }
 
-    private long seconds(int max) {
+    private long upToSeconds(int max) {
         return random.nextLong(Duration.ofSeconds(max).toNanos());
     }
 

@@ -91,11 +91,6 @@ final class World {
         return repeats;
     }
 
-    /** How much the clocks of two processes may differ in speed. */
-    double clockSkew() {
-        return 0.002;
-    }
-
     /** Every process of every node, in the order of their start. */
     List<NodeProcess> processes() {
         return processes;
