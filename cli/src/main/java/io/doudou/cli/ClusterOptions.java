@@ -62,25 +62,17 @@ final class ClusterOptions {
     /** A client for the cluster that these options describe. */
     ClusterClient client(CommandContext context) {
         var seeds = Seed.list(optionOrEnvironment(seed, "GDD_MEM_SEED", context));
-        return client(
-                context,
-                seeds.isEmpty()
-                        ? new Seed[] {new Seed("localhost", Seed.PORT)}
-                        : seeds.toArray(Seed[]::new));
+        return client(context, seeds.isEmpty() ? List.of(new Seed("localhost", Seed.PORT)) : seeds);
     }
 
     /** A client with the label, key and timeout of these options, and other seeds. */
-    ClusterClient client(CommandContext context, Seed... seeds) {
+    ClusterClient client(CommandContext context, List<Seed> seeds) {
         var envelope =
                 Envelope.plain()
                         .withLabel(optionOrEnvironment(label, "GDD_MEM_LABEL", context))
                         .withKeyRing(ring(optionOrEnvironment(key, "GDD_MEM_KEY", context)));
         return new ClusterClient(
-                List.of(seeds),
-                envelope,
-                dialect.map(ClusterOptions::dialect),
-                timeout(),
-                context.ticker());
+                seeds, envelope, dialect.map(ClusterOptions::dialect), timeout(), context.ticker());
     }
 
     private static String optionOrEnvironment(

@@ -2,10 +2,11 @@ package io.doudou.cli;
 
 import io.doudou.cli.code.MainText;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.NewProject;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.CrudText;
 import io.doudou.cli.table.ProjectTables;
@@ -17,7 +18,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -92,11 +92,7 @@ final class Crud implements Callable<Integer> {
             Project project, Analysis analysis, ProjectTables tables) {
         var known = record(tables);
         if (known.isEmpty()) {
-            try {
-                new Reverse(terminal, project, tables, prefix, "").only(table).write(analysis);
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
+            new Reverse(terminal, project, tables, prefix, "").only(table).write(analysis);
         }
         return known.map(record -> new RecordAndTables(record, tables));
     }
@@ -115,9 +111,8 @@ final class Crud implements Callable<Integer> {
         var text = new CrudText(record, typesElsewhere(project, record));
         if (!text.hasSimpleKey()) {
             throw new Failure(
-                    "the key of "
-                            + record.name()
-                            + " cannot be a URL path parameter; write the service by hand");
+                    "the key of %s cannot be a URL path parameter; write the service by hand"
+                            .formatted(record.name()));
         }
         var folder = text.packageName().replace('.', '/');
         var module =
@@ -166,14 +161,8 @@ final class Crud implements Callable<Integer> {
 
     private void create(Project project, Path file, String text) {
         try {
-            if (Files.exists(file)) {
-                terminal.line(
-                        terminal.dim(
-                                "  kept  " + project.relativePath(file) + " (exists already)"));
-                return;
-            }
-            FileTree.write(file, text);
-            terminal.line(terminal.green("  new   ") + project.relativePath(file));
+            var created = new Skeleton.File(project.relativePath(file), text);
+            NewProject.create(project.root(), created, terminal);
         } catch (IOException broken) {
             throw new Failure("cannot write " + file + ": " + broken.getMessage(), broken);
         }
@@ -195,11 +184,8 @@ final class Crud implements Callable<Integer> {
                 if (changed.isPresent()) {
                     if (!changed.get().equals(old)) {
                         Files.writeString(file.get(), changed.get());
-                        terminal.line(
-                                terminal.green("  added ")
-                                        + type
-                                        + " to "
-                                        + project.relativePath(file.get()));
+                        var path = project.relativePath(file.get());
+                        terminal.line(terminal.green("  added ") + type + " to " + path);
                     }
                     return;
                 }

@@ -12,8 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -105,12 +103,8 @@ final class Ddl implements Callable<Integer> {
     }
 
     private int reverse(Project project, Analysis analysis, ProjectTables tables) {
-        try {
-            new Reverse(terminal, project, tables, prefix, domain).write(analysis);
-            return 0;
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        new Reverse(terminal, project, tables, prefix, domain).write(analysis);
+        return 0;
     }
 
     private void show(ProjectTables tables, Plan plan) {

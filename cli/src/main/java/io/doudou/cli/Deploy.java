@@ -1,7 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.cli.kube.DeployedService;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +39,6 @@ final class Deploy implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            defaultValue = "600",
             description = "The timeout for the whole rollout. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 600;
 
@@ -55,20 +52,15 @@ final class Deploy implements Callable<Integer> {
         var kubectl = options.kubectl(context);
         var service = options.deployed(context, kubectl);
         context.terminal().line(file.getFileName() + " to " + kubectl.target().text());
+        var timeout = Duration.ofSeconds(timeoutSeconds);
         if (dryRun) {
             service.showDifference(options.project(context), context.environment());
+        } else if (undo) {
+            service.undo(context.ticker(), timeout);
         } else {
-            deploy(service);
+            service.deploy(
+                    options.project(context), context.environment(), context.ticker(), timeout);
         }
         return 0;
-    }
-
-    private void deploy(DeployedService service) throws IOException, InterruptedException {
-        var timeout = Duration.ofSeconds(timeoutSeconds);
-        if (undo) {
-            service.undo(context.ticker(), timeout);
-            return;
-        }
-        service.deploy(options.project(context), context.environment(), context.ticker(), timeout);
     }
 }

@@ -89,54 +89,54 @@ public final class Doudou implements Runnable {
     static int run(CommandContext context, String... arguments) {
         var terminal = context.terminal();
         var root = new Doudou(context);
-        var line =
-                new CommandLine(root)
-                        .addSubcommand(
-                                new CommandLine(new RunFile(context))
-                                        .setUnmatchedOptionsArePositionalParams(true))
-                        .addSubcommand(
-                                new CommandLine(new Svc(terminal))
-                                        .addSubcommand(new Init(context))
-                                        .addSubcommand(
-                                                new CommandLine(new Http(context))
-                                                        .addSubcommand(
-                                                                new OpenApiClientCommand(context)))
-                                        .addSubcommand(new Crud(context))
-                                        .addSubcommand(new Proto(context))
-                                        .addSubcommand(
-                                                new CommandLine(new Run(context))
-                                                        .setUnmatchedOptionsArePositionalParams(
-                                                                true))
-                                        .addSubcommand(new Pack(context))
-                                        .addSubcommand(new Push(context))
-                                        .addSubcommand(new Deploy(context))
-                                        .addSubcommand(new Status(context))
-                                        .addSubcommand(new Logs(context))
-                                        .addSubcommand(new Shutdown(context)))
-                        .addSubcommand(
-                                new CommandLine(new Cluster(terminal))
-                                        .addSubcommand(new Members(context))
-                                        .addSubcommand(new Ping(context))
-                                        .addSubcommand(new Watch(context)))
-                        .addSubcommand(
-                                new CommandLine(new Ddl(context))
-                                        .addSubcommand(new Migration(context)))
-                        .addSubcommand(new Name(context))
-                        .addSubcommand(new Demo(context))
-                        .addSubcommand(new Completion(context))
-                        .addSubcommand(new InstallLibraries())
-                        .addSubcommand(new Version(context));
-        return line.setOut(terminal.out())
+        var colours =
+                CommandLine.Help.defaultColorScheme(terminal.isInteractive() ? Ansi.ON : Ansi.OFF);
+        return commands(root, context)
+                .setOut(terminal.out())
                 .setErr(terminal.err())
-                .setColorScheme(
-                        CommandLine.Help.defaultColorScheme(
-                                terminal.isInteractive() ? Ansi.ON : Ansi.OFF))
+                .setColorScheme(colours)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
                 .setParameterExceptionHandler((misuse, args) -> misused(terminal, misuse))
-                .setExecutionExceptionHandler(
-                        (exception, command, parsed) -> root.failed(exception))
+                .setExecutionExceptionHandler((exception, _, _) -> root.failed(exception))
                 .execute(arguments);
+    }
+
+    private static CommandLine commands(Doudou root, CommandContext context) {
+        var http =
+                new CommandLine(new Http(context)).addSubcommand(new OpenApiClientCommand(context));
+        var run = new CommandLine(new Run(context)).setUnmatchedOptionsArePositionalParams(true);
+        var runFile =
+                new CommandLine(new RunFile(context)).setUnmatchedOptionsArePositionalParams(true);
+        var svc =
+                new CommandLine(new Svc(context.terminal()))
+                        .addSubcommand(new Init(context))
+                        .addSubcommand(http)
+                        .addSubcommand(new Crud(context))
+                        .addSubcommand(new Proto(context))
+                        .addSubcommand(run)
+                        .addSubcommand(new Pack(context))
+                        .addSubcommand(new Push(context))
+                        .addSubcommand(new Deploy(context))
+                        .addSubcommand(new Status(context))
+                        .addSubcommand(new Logs(context))
+                        .addSubcommand(new Shutdown(context));
+        var cluster =
+                new CommandLine(new Cluster(context.terminal()))
+                        .addSubcommand(new Members(context))
+                        .addSubcommand(new Ping(context))
+                        .addSubcommand(new Watch(context));
+        var ddl = new CommandLine(new Ddl(context)).addSubcommand(new Migration(context));
+        return new CommandLine(root)
+                .addSubcommand(runFile)
+                .addSubcommand(svc)
+                .addSubcommand(cluster)
+                .addSubcommand(ddl)
+                .addSubcommand(new Name(context))
+                .addSubcommand(new Demo(context))
+                .addSubcommand(new Completion(context))
+                .addSubcommand(new InstallLibraries())
+                .addSubcommand(new Version(context));
     }
 
     @Override
@@ -177,17 +177,15 @@ public final class Doudou implements Runnable {
                         terminal.failure(String.valueOf(missing.getMessage()));
                         yield Failure.TOOL_MISSING;
                     }
-                    default -> unexpected(exception);
+                    default -> {
+                        terminal.failure(exception + (verbose ? "" : " (--verbose shows where)"));
+                        yield Failure.FAILED;
+                    }
                 };
         if (verbose) {
             terminal.detail(trace(exception));
         }
         return status;
-    }
-
-    private int unexpected(Throwable exception) {
-        terminal.failure(exception + (verbose ? "" : " (--verbose shows where)"));
-        return Failure.FAILED;
     }
 
     private static String trace(Throwable exception) {

@@ -111,13 +111,11 @@ final class Http implements Callable<Integer> {
     }
 
     /** New classes, beside the main class, for services without an implementation. */
-    private List<SourceText> newImplementations(Project project, Plan plan) {
-        var program =
-                project.modules().stream().filter(it -> it.mainClass().isPresent()).findFirst();
-        return program.map(module -> newImplementations(module, plan)).orElse(List.of());
-    }
-
-    private static List<SourceText> newImplementations(Module program, Plan plan) {
+    private static List<SourceText> newImplementations(Project project, Plan plan) {
+        var program = project.mainModule();
+        if (program.mainClass().isEmpty()) {
+            return List.of();
+        }
         var main = program.mainClass().orElseThrow();
         var packageName = main.substring(0, Math.max(0, main.lastIndexOf('.')));
         return plan.unimplemented().stream()

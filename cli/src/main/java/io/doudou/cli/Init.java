@@ -44,7 +44,6 @@ final class Init implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            defaultValue = ".",
             description = "The project's folder, created if absent. Default: this folder.")
     private String folder = ".";
 
@@ -81,14 +80,11 @@ final class Init implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (file.isPresent() && !file.get().toString().endsWith(".java")) {
-            return createFromDocument(context.resolve(file.get().toString()));
-        }
         if (file.isPresent()) {
-            return createFromFile(
-                    new SingleFileProject(
-                            JavaFile.read(context.resolve(file.get().toString())),
-                            Version.number()));
+            var path = context.resolve(file.get().toString());
+            return file.get().toString().endsWith(".java")
+                    ? createFromFile(path)
+                    : createFromDocument(path);
         }
         var project = new NewProject(folder, packageName, database, type);
         project.create(context.folder(), Version.number(), context.terminal(), context.shell());
@@ -135,7 +131,8 @@ final class Init implements Callable<Integer> {
         }
     }
 
-    private int createFromFile(SingleFileProject fileProject) throws IOException {
+    private int createFromFile(Path source) throws IOException {
+        var fileProject = new SingleFileProject(JavaFile.read(source), Version.number());
         rejectDbAndType();
         fileProject
                 .project(folder, packageName)

@@ -30,7 +30,6 @@ final class Logs implements Callable<Integer> {
     @Option(
             names = "--tail",
             paramLabel = "LINES",
-            defaultValue = "100",
             description = "How many lines of each node. Default: ${DEFAULT-VALUE}.")
     private int lines = 100;
 

@@ -62,7 +62,6 @@ final class Push implements Callable<Integer> {
     @Option(
             names = "--pre",
             paramLabel = "PREFIX",
-            defaultValue = "",
             description = "A prefix for the name of the image.")
     private String prefix = "";
 

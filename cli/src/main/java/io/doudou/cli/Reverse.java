@@ -7,7 +7,6 @@ import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac.Analysis;
-import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.ProjectTables;
@@ -18,6 +17,7 @@ import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.RecordDescription.Column;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -66,7 +66,7 @@ final class Reverse {
     }
 
     /** Writes new records, and adds missing components to existing ones. */
-    void write(Analysis analysis) throws IOException {
+    void write(Analysis analysis) {
         var found = tables.withConnection(this::describe);
         if (found.isEmpty()) {
             throw new Failure(
@@ -77,24 +77,23 @@ final class Reverse {
                                     tables.address()));
         }
         var packageName = targetPackage();
-        var module = module(packageName);
         var known =
                 tables.records().stream()
                         .collect(toMap(RecordDescription::name, record -> record, (one, _) -> one));
         var names = new HashMap<String, String>();
-        var folder = module.sources().resolve(packageName.replace('.', '/'));
-        known.values().stream()
-                .filter(
-                        record ->
-                                record.record().equals(inPackage(packageName, simpleName(record))))
-                .forEach(record -> names.put(record.name(), simpleName(record)));
+        var folder = packageFolder(packageName);
+        for (var record : known.values()) {
+            if (record.record().equals(inPackage(packageName, simpleName(record)))) {
+                names.put(record.name(), simpleName(record));
+            }
+        }
         found.forEach(table -> names.put(table.name(), name(table, known, folder)));
         for (var table : found) {
-            var record = Optional.ofNullable(known.get(table.name()));
-            if (record.isPresent()) {
-                extend(record.get(), table, names, analysis);
+            var record = known.get(table.name());
+            if (record != null) {
+                extend(record, table, names, analysis);
             } else {
-                create(module, packageName, table, names);
+                create(folder, packageName, table, names);
             }
         }
     }
@@ -139,15 +138,14 @@ final class Reverse {
         return packageName.isEmpty() ? name : packageName + "." + name;
     }
 
-    /** The module that has the package, else the one with the main class. */
-    private Module module(String packageName) {
+    /** The folder in the module that has the package, else in the one with the main class. */
+    private Path packageFolder(String packageName) {
+        var path = packageName.replace('.', '/');
         return project.modules().stream()
-                .filter(
-                        module ->
-                                Files.isDirectory(
-                                        module.sources().resolve(packageName.replace('.', '/'))))
+                .map(module -> module.sources().resolve(path))
+                .filter(Files::isDirectory)
                 .findFirst()
-                .orElseGet(project::mainModule);
+                .orElseGet(() -> project.mainModule().sources().resolve(path));
     }
 
     /** The package for new records: a qualified one, else that of other records, else a new one. */
@@ -166,10 +164,12 @@ final class Reverse {
     }
 
     private void create(
-            Module module, String packageName, RecordDescription table, Map<String, String> names)
-            throws IOException {
+            Path packageFolder,
+            String packageName,
+            RecordDescription table,
+            Map<String, String> names) {
         var name = names.getOrDefault(table.name(), "");
-        var file = module.sources().resolve(packageName.replace('.', '/')).resolve(name + ".java");
+        var file = packageFolder.resolve(name + ".java");
         if (Files.exists(file)) {
             terminal.warning(
                     "%s is there already, so the table %s got no record"
@@ -180,7 +180,11 @@ final class Reverse {
             reportMissingKey(table.name());
             return;
         }
-        FileTree.write(file, new RecordText(table, names).file(packageName, name));
+        try {
+            FileTree.write(file, new RecordText(table, names).file(packageName, name));
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
         terminal.line(terminal.green("  wrote ") + project.relativePath(file));
     }
 
@@ -198,8 +202,7 @@ final class Reverse {
             RecordDescription record,
             RecordDescription table,
             Map<String, String> names,
-            Analysis analysis)
-            throws IOException {
+            Analysis analysis) {
         var known = record.columns().stream().map(Column::name).toList();
         var missing =
                 table.columns().stream()

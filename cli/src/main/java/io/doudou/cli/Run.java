@@ -51,16 +51,16 @@ final class Run implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var project = Project.containing(context.folder()).service(context.folder());
         if (watch) {
-            return watch(project);
+            return watch();
         }
-        var service = new ServiceBuild(context).run(project);
+        var service = new ServiceBuild(context).run();
         var process = context.shell().start(service.program(arguments));
         return ShutdownHook.await(process, () -> {});
     }
 
-    private int watch(Project project) {
+    private int watch() {
+        var project = Project.containing(context.folder()).service(context.folder());
         try (var _ = ShutdownHook.ofThisThread();
                 var watched =
                         new WatchedService(

@@ -7,6 +7,7 @@ import io.doudou.cli.seed.SeedProgram;
 import io.doudou.cli.shell.Terminal;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs a seed node, and prints the address at which others join it. */
@@ -49,7 +50,7 @@ final class SeedNode {
     private Optional<ClusterMember> self(Seed local) {
         try {
             return new ClusterOptions()
-                    .client(context, local).fetchView().members().stream()
+                    .client(context, List.of(local)).fetchView().members().stream()
                             .filter(member -> member.address().port() == local.port())
                             .filter(member -> member.state().service().equals("seed"))
                             .findFirst();

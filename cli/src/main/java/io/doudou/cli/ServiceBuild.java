@@ -24,20 +24,12 @@ final class ServiceBuild {
     }
 
     /**
-     * The service of the folder in which the command runs.
+     * Builds the service of the current folder, unless its classes are up to date.
      *
      * @throws Failure when it does not compile
      */
     Service run() {
-        return run(Project.containing(context.folder()).service(context.folder()));
-    }
-
-    /**
-     * Builds a project so that all of its classes are up to date.
-     *
-     * @throws Failure when it does not compile
-     */
-    Service run(Project project) {
+        var project = Project.containing(context.folder()).service(context.folder());
         var maven = new Maven(context.shell());
         if (Maven.librariesAreKnown(project) && Build.isCurrent(project)) {
             return Service.of(project, maven.libraries(project));

@@ -70,10 +70,8 @@ final class JobRuns {
 
     private void runOnce() throws InterruptedException {
         awaitNext();
-        if (election.isEmpty() || election.get().isElected(job.name())) {
-            if (!begin()) {
-                return;
-            }
+        var isElected = election.isEmpty() || election.get().isElected(job.name());
+        if (isElected && begin()) {
             end(run());
         }
     }

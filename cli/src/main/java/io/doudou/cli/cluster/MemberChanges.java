@@ -1,7 +1,5 @@
 package io.doudou.cli.cluster;
 
-import io.doudou.registry.Sighting;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,9 +14,7 @@ public final class MemberChanges {
 
     /** A line for every member, for the first list. */
     public static List<String> all(ClusterView view) {
-        return view.members().stream()
-                .map(member -> line(MemberTable.statusName(member.state().status()), member))
-                .toList();
+        return view.members().stream().map(MemberChanges::line).toList();
     }
 
     /** Lines for new and changed members in their order, then for deleted ones. */
@@ -26,8 +22,8 @@ public final class MemberChanges {
         var lines = new ArrayList<String>();
         for (var member : now.members()) {
             var known = before.member(member.name());
-            if (known.isEmpty() || !status(known.get()).equals(status(member))) {
-                lines.add(line(MemberTable.statusName(member.state().status()), member));
+            if (known.isEmpty() || known.get().state().status() != member.state().status()) {
+                lines.add(line(member));
             } else if (!known.get().state().equals(member.state())
                     || !known.get().address().equals(member.address())) {
                 lines.add(line("changed", member));
@@ -39,8 +35,9 @@ public final class MemberChanges {
         return lines;
     }
 
-    private static Sighting.Status status(ClusterMember member) {
-        return member.state().status();
+    /** A line that is labelled with the member's status. */
+    private static String line(ClusterMember member) {
+        return line(MemberTable.statusName(member.state().status()), member);
     }
 
     private static String line(String label, ClusterMember member) {

@@ -6,8 +6,6 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonWriter;
 import io.doudou.registry.Sighting;
 
-import java.util.List;
-
 /**
  * Writes a member list as JSON: the nodes as in {@code registry.json}, with their gossip address
  * and incarnation.
@@ -39,20 +37,13 @@ public final class MemberJson {
         text(out, "node", state.node());
         text(out, "address", state.address());
         text(out, "status", MemberTable.statusName(state.status()));
-        Uptime.of(state, view.at())
-                .ifPresent(
-                        uptime -> {
-                            out.name("uptimeSeconds");
-                            out.value(uptime.toSeconds());
-                        });
-        for (var name :
-                List.of(
-                        Sighting.REGISTERED,
-                        Sighting.RUNTIME,
-                        Sighting.FRAMEWORK,
-                        Sighting.BUILD_USER,
-                        Sighting.BUILD_TIME,
-                        Sighting.NOTE)) {
+        var uptime = Uptime.of(state, view.at());
+        if (uptime.isPresent()) {
+            out.name("uptimeSeconds");
+            out.value(uptime.get().toSeconds());
+        }
+        text(out, Sighting.REGISTERED, state.details().getOrDefault(Sighting.REGISTERED, ""));
+        for (var name : MemberTable.DETAILS) {
             text(out, name, state.details().getOrDefault(name, ""));
         }
         text(out, "gossip", member.address().toString());

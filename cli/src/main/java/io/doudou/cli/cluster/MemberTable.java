@@ -31,6 +31,15 @@ public final class MemberTable {
                     "Note",
                     "Gossip");
 
+    /** The metadata in the columns between "Uptime" and "Gossip". */
+    static final List<String> DETAILS =
+            List.of(
+                    Sighting.RUNTIME,
+                    Sighting.FRAMEWORK,
+                    Sighting.BUILD_USER,
+                    Sighting.BUILD_TIME,
+                    Sighting.NOTE);
+
     private MemberTable() {}
 
     /** Header and rows, without the summary. */
@@ -75,13 +84,7 @@ public final class MemberTable {
                                 state.address(),
                                 statusName(state.status()),
                                 Uptime.of(state, now).map(Uptime::text).orElse("")));
-        for (var name :
-                List.of(
-                        Sighting.RUNTIME,
-                        Sighting.FRAMEWORK,
-                        Sighting.BUILD_USER,
-                        Sighting.BUILD_TIME,
-                        Sighting.NOTE)) {
+        for (var name : DETAILS) {
             row.add(state.details().getOrDefault(name, ""));
         }
         row.add(member.address().toString());

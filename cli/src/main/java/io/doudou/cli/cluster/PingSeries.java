@@ -13,25 +13,21 @@ import java.util.function.Supplier;
  * The results of several pings.
  *
  * @param roundTrips round trips of successful pings
- * @param failures the results of the others
+ * @param sent the number of all pings
  */
-public record PingSeries(List<Duration> roundTrips, List<ProbeAnswer<Ack>> failures) {
+public record PingSeries(List<Duration> roundTrips, int sent) {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** Sends pings one after another. */
     public static PingSeries of(int count, Supplier<ProbeAnswer<Ack>> ping) {
         var roundTrips = new ArrayList<Duration>();
-        var failures = new ArrayList<ProbeAnswer<Ack>>();
         for (int i = 0; i < count; i++) {
-            var result = ping.get();
-            if (result instanceof ProbeAnswer.Told<Ack>(var ack, var time)) {
+            if (ping.get() instanceof ProbeAnswer.Told<Ack>(var ack, var time)) {
                 roundTrips.add(time);
-            } else {
-                failures.add(result);
             }
         }
-        return new PingSeries(List.copyOf(roundTrips), List.copyOf(failures));
+        return new PingSeries(List.copyOf(roundTrips), count);
     }
 
     public boolean hasResponse() {
@@ -40,7 +36,7 @@ public record PingSeries(List<Duration> roundTrips, List<ProbeAnswer<Ack>> failu
 
     /** Counts and times: {@code 3 of 3 answered in 0.4 ms (0.2 to 0.9)}. */
     public String text() {
-        var text = roundTrips.size() + " of " + (roundTrips.size() + failures.size()) + " answered";
+        var text = roundTrips.size() + " of " + sent + " answered";
         return roundTrips.isEmpty() ? text : text + " in " + times();
     }
 

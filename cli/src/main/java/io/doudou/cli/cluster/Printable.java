@@ -13,7 +13,7 @@ final class Printable {
     /** Replaces each unprintable character with a question mark. */
     static String of(String text) {
         var printable = new StringBuilder();
-        text.codePoints().map(Printable::orQuestionMark).forEach(printable::appendCodePoint);
+        text.codePoints().map(c -> isPrintable(c) ? c : '?').forEach(printable::appendCodePoint);
         return printable.toString();
     }
 
@@ -29,10 +29,6 @@ final class Printable {
             }
         }
         return printable.toString();
-    }
-
-    private static int orQuestionMark(int character) {
-        return isPrintable(character) ? character : '?';
     }
 
     private static boolean isPrintable(int character) {

@@ -34,10 +34,10 @@ final class Uptime {
                         new Part(uptime.toHoursPart(), "hour"),
                         new Part(uptime.toMinutesPart(), "minute"),
                         new Part(uptime.toSecondsPart(), "second"));
-        var first = parts.stream().filter(part -> part.count > 0).findFirst();
-        var from = first.map(parts::indexOf).orElse(parts.size() - 1);
         var text =
-                parts.subList(from, Math.min(from + 2, parts.size())).stream()
+                parts.stream()
+                        .dropWhile(part -> part.count == 0)
+                        .limit(2)
                         .filter(part -> part.count > 0)
                         .map(Part::text)
                         .collect(Collectors.joining(" "));

@@ -2,6 +2,8 @@ package io.doudou.cli.code;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 /** A class, interface, enum or record, with its place in the sources. */
@@ -34,6 +37,12 @@ record DeclaredClass(TypeElement type, CompilationUnitTree unit, ClassTree tree)
             }.scan(unit, null);
         }
         return all;
+    }
+
+    /** Whether a member of a record is one of its components. */
+    static boolean isComponent(Tree member) {
+        return member instanceof VariableTree variable
+                && !variable.getModifiers().getFlags().contains(Modifier.STATIC);
     }
 
     /** The qualified name. */

@@ -56,12 +56,10 @@ public final class ExampleTests {
     public static Optional<Skeleton.File> of(
             Analysis analysis, String service, ExampleLogins logins) {
         var elements = analysis.task().getElements();
+        var type = elements.getTypeElement(service);
         return Optional.ofNullable(elements.getTypeElement(service + "Impl"))
                 .filter(ExampleTests::isEmpty)
-                .map(
-                        _ ->
-                                new ExampleTests(analysis, elements.getTypeElement(service), logins)
-                                        .file());
+                .map(_ -> new ExampleTests(analysis, type, logins).file());
     }
 
     /** Whether a class has no members but constructors. */
@@ -134,10 +132,10 @@ public final class ExampleTests {
 
     private String fields() {
         var login =
-                hasLogin()
-                        ? "    private static final String LOGIN = %s;\n\n"
-                                .formatted(Examples.quoted(login(service).orElseThrow()))
-                        : "";
+                login(service)
+                        .map(Examples::quoted)
+                        .map("    private static final String LOGIN = %s;\n\n"::formatted)
+                        .orElse("");
         return login
                 + """
                     @%s private %s folder;
@@ -184,7 +182,7 @@ public final class ExampleTests {
         var methods = ElementFilter.methodsIn(service.getEnclosedElements());
         var writer = new TestMethodText(types, names, methods, logins.keyNames());
         var tests = new StringBuilder();
-        var unauthorizedTest = Optional.<String>empty();
+        var unauthorizedTest = "";
         var untested = new ArrayList<String>();
         for (var method : methods) {
             var arguments = writer.arguments(method);
@@ -194,15 +192,10 @@ public final class ExampleTests {
             }
             tests.append(writer.exampleTest(method, arguments.get(), client(method)));
             if (needsLogin(method) && unauthorizedTest.isEmpty()) {
-                unauthorizedTest =
-                        Optional.of(
-                                writer.unauthorizedTest(method, arguments.get(), client(false)));
+                unauthorizedTest = writer.unauthorizedTest(method, arguments.get(), client(false));
             }
         }
-        var all =
-                tests.isEmpty()
-                        ? writer.startupTest(client(false))
-                        : tests + unauthorizedTest.orElse("");
+        var all = tests.isEmpty() ? writer.startupTest(client(false)) : tests + unauthorizedTest;
         return all + comment(untested);
     }
 

@@ -18,7 +18,6 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
-import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Types;
 
 /**
@@ -41,6 +40,7 @@ final class Examples {
     private static final int RECORDS_MAX = 30;
 
     private final Types types;
+    private final BoxedTypes boxes;
     private final TypeNames names;
     private final List<ScopeValue> known;
     private int records;
@@ -68,12 +68,9 @@ final class Examples {
 
     Examples(Types types, TypeNames names, List<ScopeValue> known) {
         this.types = types;
+        this.boxes = new BoxedTypes(types);
         this.names = names;
         this.known = known;
-    }
-
-    private BoxedTypes boxes() {
-        return new BoxedTypes(types);
     }
 
     /** An example for the return type of a method. */
@@ -82,7 +79,6 @@ final class Examples {
         return value(new ValueRequest(type, name, limits, false, Optional.empty(), List.of()));
     }
 
-    /** An example for a parameter. */
     Expression of(VariableElement parameter) {
         var annotations = annotations(parameter);
         var name = parameter.getSimpleName().toString();
@@ -182,7 +178,7 @@ final class Examples {
                 .filter(
                         it ->
                                 it.isSent()
-                                        ? boxes().areSame(it.type(), request.type())
+                                        ? boxes.areSame(it.type(), request.type())
                                         : types.isSameType(it.type(), request.type()))
                 // Values to store are not copied into nested records.
                 .filter(it -> it.isSent() ? request.enclosing().size() < 2 : !isNullable(it))
@@ -226,7 +222,7 @@ final class Examples {
     }
 
     private static Expression primitive(ValueRequest request, TypeKind kind) {
-        var number = request.limits().nearest(ExampleWords.number(request.name()));
+        var number = number(request);
         return Expression.text(
                 switch (kind) {
                     case LONG -> whole(number) + "L";
@@ -428,7 +424,7 @@ final class Examples {
                         enclosing);
         var value = value(request);
         // Object stands for any non-null JSON; a string is accepted most often.
-        boolean isAnything = boxes().name(request.type()).equals("java.lang.Object");
+        boolean isAnything = boxes.name(request.type()).equals("java.lang.Object");
         boolean isMissing = !request.mayBeNull() && value.isNull();
         hasGaps |= isMissing && !isAnything;
         return isMissing && isAnything ? text(request) : value;
@@ -467,13 +463,10 @@ final class Examples {
             known.add(new ScopeValue(parameter.name(), parameter.type(), text, isSent));
         }
         for (var parameter : parameters) {
-            if (types.asElement(parameter.type()) instanceof TypeElement type
-                    && type.getKind() == ElementKind.RECORD) {
-                for (var component : ElementFilter.recordComponentsIn(type.getEnclosedElements())) {
-                    var name = component.getSimpleName().toString();
-                    var accessor = Expression.text(parameter.name() + "." + name + "()");
-                    known.add(new ScopeValue(name, component.asType(), accessor, isSent));
-                }
+            for (var component : new BoxedTypes(types).components(parameter.type())) {
+                var name = component.getSimpleName().toString();
+                var accessor = Expression.text(parameter.name() + "." + name + "()");
+                known.add(new ScopeValue(name, component.asType(), accessor, isSent));
             }
         }
         return List.copyOf(known);

@@ -2,6 +2,7 @@ package io.doudou.cli.code;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ImportTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.util.SourcePositions;
 
 import java.util.ArrayList;
@@ -54,9 +55,7 @@ final class ImportText {
         }
         return unit.getPackage() == null
                 ? new Insertion(0, lines + "\n")
-                : new Insertion(
-                        lineAfter((int) positions.getEndPosition(unit, unit.getPackage())),
-                        "\n" + lines);
+                : new Insertion(lineAfter(end(unit.getPackage())), "\n" + lines);
     }
 
     private static String line(String type) {
@@ -71,7 +70,7 @@ final class ImportText {
         return (int) positions.getStartPosition(unit, tree);
     }
 
-    private int end(ImportTree tree) {
+    private int end(Tree tree) {
         return (int) positions.getEndPosition(unit, tree);
     }
 

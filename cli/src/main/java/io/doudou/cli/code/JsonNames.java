@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-import javax.lang.model.element.Modifier;
-
 /**
  * Sets {@code @JsonName} on every record component in a file, adds its import, and changes nothing
  * else. A second run changes nothing.
@@ -63,20 +61,14 @@ public final class JsonNames {
             public Void visitClass(ClassTree tree, Void nothing) {
                 if (tree.getKind() == Tree.Kind.RECORD) {
                     tree.getMembers().stream()
-                            .filter(VariableTree.class::isInstance)
-                            .map(VariableTree.class::cast)
-                            .filter(JsonNames::isComponent)
-                            .forEach(component -> name(component));
+                            .filter(DeclaredClass::isComponent)
+                            .forEach(component -> name((VariableTree) component));
                 }
                 return super.visitClass(tree, null);
             }
         }.scan(unit, null);
         boolean isNew = edits.stream().anyMatch(edit -> edit.text().startsWith("@"));
         return isNew && !isImported() ? imported(applied()) : applied();
-    }
-
-    private static boolean isComponent(VariableTree variable) {
-        return !variable.getModifiers().getFlags().contains(Modifier.STATIC);
     }
 
     private void name(VariableTree component) {

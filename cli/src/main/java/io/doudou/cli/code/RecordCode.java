@@ -1,6 +1,5 @@
 package io.doudou.cli.code;
 
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.Trees;
 
 import io.doudou.cli.code.ServiceCode.Addition;
@@ -12,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-
-import javax.lang.model.element.Modifier;
 
 /** Adds components and their imports to existing records, and changes nothing else in the file. */
 public final class RecordCode {
@@ -46,9 +43,8 @@ public final class RecordCode {
         var positions = trees.getSourcePositions();
         var last =
                 record.tree().getMembers().stream()
-                        .filter(VariableTree.class::isInstance)
+                        .filter(DeclaredClass::isComponent)
                         .filter(member -> positions.getStartPosition(unit, member) >= 0)
-                        .filter(member -> !isStatic((VariableTree) member))
                         .mapToLong(member -> positions.getEndPosition(unit, member))
                         .max()
                         .orElseThrow();
@@ -57,27 +53,14 @@ public final class RecordCode {
                 components.stream()
                         .map(component -> ",\n        " + component)
                         .collect(Collectors.joining());
-        var known =
-                unit.getImports().stream()
-                        .map(each -> each.getQualifiedIdentifier().toString())
-                        .collect(Collectors.toSet());
-        var insertions = new ArrayList<Insertion>();
-        insertions.add(new Insertion((int) last, text));
-        insertions.addAll(
-                new ImportText(unit, positions, file)
-                        .adding(
-                                imports.stream()
-                                        .filter(type -> !known.contains(type))
-                                        .collect(Collectors.toCollection(TreeSet::new))));
+        var missing = new TreeSet<>(imports);
+        unit.getImports().forEach(each -> missing.remove(each.getQualifiedIdentifier().toString()));
+        var insertions = new ArrayList<>(List.of(new Insertion((int) last, text)));
+        insertions.addAll(new ImportText(unit, positions, file).adding(missing));
         return new Addition(
                 record.file(),
-                record.name(),
                 components,
                 unit.getLineMap().getLineNumber(last),
                 Insertion.applied(file, insertions));
-    }
-
-    private static boolean isStatic(VariableTree variable) {
-        return variable.getModifiers().getFlags().contains(Modifier.STATIC);
     }
 }

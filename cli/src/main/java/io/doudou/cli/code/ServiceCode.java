@@ -84,8 +84,7 @@ public final class ServiceCode {
      * @param line of the first of them
      * @param content the whole file with them
      */
-    public record Addition(
-            Path file, String type, List<String> methods, long line, String content) {}
+    public record Addition(Path file, List<String> methods, long line, String content) {}
 
     /** Plans methods that return examples, or that throw a fault with status 501. */
     public static Plan plan(Analysis analysis, Compilation compilation, boolean stubs) {
@@ -224,7 +223,7 @@ public final class ServiceCode {
         private final Set<String> imports = new TreeSet<>();
         private final List<Added> added = new ArrayList<>();
 
-        private record Added(String type, List<String> methods, Insertion insertion) {}
+        private record Added(List<String> methods, Insertion insertion) {}
 
         FileChange(DeclaredClass first) {
             this.unit = first.unit();
@@ -247,13 +246,9 @@ public final class ServiceCode {
                     classText.adding(Stream.concat(fields.stream(), methods.stream()).toList());
             insertions.add(insertion);
             imports.addAll(names.newImports());
-            added.add(
-                    new Added(
-                            implementation.type().getSimpleName().toString(),
-                            differences.missing().stream()
-                                    .map(it -> it.getSimpleName().toString())
-                                    .toList(),
-                            insertion));
+            var methodNames =
+                    differences.missing().stream().map(it -> it.getSimpleName().toString());
+            added.add(new Added(methodNames.toList(), insertion));
         }
 
         /** Only an empty class gets stores; others already have their own code. */
@@ -285,7 +280,7 @@ public final class ServiceCode {
         }
 
         private Addition addition(Added it, String content) {
-            return new Addition(file, it.type(), it.methods(), lineOf(it.insertion()), content);
+            return new Addition(file, it.methods(), lineOf(it.insertion()), content);
         }
 
         /** The line of the first added method, including other insertions above it. */

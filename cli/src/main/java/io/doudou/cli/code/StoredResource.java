@@ -57,14 +57,11 @@ record StoredResource(String path, DeclaredType type, RecordComponentElement key
         }
 
         private static Optional<Route> of(AnnotationMirror annotation) {
-            return Optional.ofNullable(VERBS.get(annotation.getAnnotationType().toString()))
-                    .flatMap(verb -> text(annotation).map(path -> new Route(verb, path)));
-        }
-
-        private static Optional<String> text(AnnotationMirror annotation) {
-            return annotation.getElementValues().values().stream()
-                    .map(each -> String.valueOf(each.getValue()))
-                    .findFirst();
+            var verb = VERBS.get(annotation.getAnnotationType().toString());
+            var path = annotation.getElementValues().values().stream().findFirst();
+            return verb == null
+                    ? Optional.empty()
+                    : path.map(it -> new Route(verb, String.valueOf(it.getValue())));
         }
 
         /** The name of the variable that follows a path prefix. */

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
@@ -137,12 +136,9 @@ final class TypeNames {
     }
 
     private static String plain(TypeMirror type) {
-        return type.getKind().isPrimitive()
-                ? type.getKind().name().toLowerCase(Locale.ROOT)
-                : bare(type);
-    }
-
-    private static String bare(TypeMirror type) {
+        if (type.getKind().isPrimitive()) {
+            return type.getKind().name().toLowerCase(Locale.ROOT);
+        }
         return type.getKind() == TypeKind.TYPEVAR
                 ? ((TypeVariable) type).asElement().getSimpleName().toString()
                 : type.toString();
@@ -232,7 +228,6 @@ final class TypeNames {
     }
 
     private String packageOf(TypeElement type) {
-        PackageElement packageElement = elements.getPackageOf(type);
-        return packageElement.getQualifiedName().toString();
+        return elements.getPackageOf(type).getQualifiedName().toString();
     }
 }

@@ -68,7 +68,7 @@ public final class DeployedService {
         if (values.isEmpty()) {
             return false;
         }
-        kubectl.runWithInput(secret(values), "create", "-f", "-");
+        kubectl.runChecked(kubectl.program("create", "-f", "-"), secret(values));
         terminal.done("Secret " + service + " with " + String.join(", ", values.keySet()));
         return true;
     }

@@ -136,15 +136,11 @@ public final class Kubectl {
     }
 
     /**
-     * Runs a command with a secret document on its standard input.
+     * Runs a command with this text on its standard input.
      *
      * @throws Failure when it fails
      */
-    void runWithInput(String document, String... arguments) {
-        runChecked(program(arguments), document);
-    }
-
-    private Output runChecked(Program program, String input) {
+    Output runChecked(Program program, String input) {
         var result = shell.runWithInput(program, input);
         if (!result.succeeded()) {
             throw failure(program, result);

@@ -108,12 +108,11 @@ final class ManifestText {
                     "To join the cluster of other services, name their headless Services, too.");
             add(lines, "GDD_MEM_SEED", service + "-headless");
         }
-        settings.nonSecret().entrySet().stream()
-                .filter(
-                        it ->
-                                !it.getKey().equals("GDD_REGISTRY")
-                                        || settings.isGossip() == isCluster)
-                .forEach(it -> add(lines, it.getKey(), it.getValue()));
+        for (var setting : settings.nonSecret().entrySet()) {
+            if (!setting.getKey().equals("GDD_REGISTRY") || settings.isGossip() == isCluster) {
+                add(lines, setting.getKey(), setting.getValue());
+            }
+        }
         settings.local().stream()
                 .filter(name -> !name.equals(PodSettings.DATABASE))
                 .forEach(name -> comment(lines, name + ": an address that pods reach, not yours."));

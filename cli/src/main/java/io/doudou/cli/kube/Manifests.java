@@ -25,9 +25,6 @@ public final class Manifests {
     private static final Pattern IMAGE = Pattern.compile("[\\w][\\w.:/@-]*");
     private static final int NAME_CHARS_MAX = 50;
 
-    private final Path project;
-    private final String service;
-
     /** How a manifest was changed. */
     public enum Change {
         CREATED,
@@ -38,10 +35,7 @@ public final class Manifests {
     /** A file, and what was done with it. */
     public record Written(Path file, Change change) {}
 
-    private Manifests(Path project, String service) {
-        this.project = project;
-        this.service = service;
-    }
+    private Manifests() {}
 
     /**
      * Sets the image in a project's manifests. If neither exists, both are created; a deleted one
@@ -56,7 +50,15 @@ public final class Manifests {
         if (!IMAGE.matcher(image).matches()) {
             throw new Failure("'" + image + "' is not a valid image name");
         }
-        return new Manifests(project, service).write(image);
+        var files = List.of(deployment(project, service), statefulSet(project, service));
+        var existing = files.stream().filter(Files::exists).toList();
+        if (!existing.isEmpty()) {
+            return existing.stream().map(file -> update(file, service, image)).toList();
+        }
+        var text = new ManifestText(project, service, image);
+        return List.of(
+                create(deployment(project, service), text.deployment()),
+                create(statefulSet(project, service), text.statefulSet()));
     }
 
     /**
@@ -115,21 +117,6 @@ public final class Manifests {
                         .formatted(deployment.getFileName(), project));
     }
 
-    private List<Written> write(String image) {
-        var files = List.of(deployment(project, service), statefulSet(project, service));
-        var existing = files.stream().filter(Files::exists).toList();
-        return existing.isEmpty()
-                ? create(image)
-                : existing.stream().map(file -> update(file, image)).toList();
-    }
-
-    private List<Written> create(String image) {
-        var text = new ManifestText(project, service, image);
-        return List.of(
-                create(deployment(project, service), text.deployment()),
-                create(statefulSet(project, service), text.statefulSet()));
-    }
-
     private static Written create(Path file, String text) {
         try {
             Files.writeString(file, text, UTF_8);
@@ -140,7 +127,7 @@ public final class Manifests {
     }
 
     /** Reads each byte as one character, so that the rest of the file survives in any encoding. */
-    private Written update(Path file, String image) {
+    private static Written update(Path file, String service, String image) {
         try {
             var before = Files.readString(file, ISO_8859_1);
             var noImage = file + " has no container with an image; set it by hand to " + image;

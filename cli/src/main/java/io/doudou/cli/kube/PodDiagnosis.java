@@ -138,13 +138,10 @@ record PodDiagnosis(JsonValue pod, String message, Severity severity) {
     private List<String> log(Kubectl kubectl) {
         var isWaiting =
                 containers(pod).anyMatch(it -> !it.at("state", "waiting").fields().isEmpty());
-        var result =
-                kubectl.run(
-                        kubectl.program(
-                                "logs",
-                                name(pod),
-                                "--tail=" + LOG_LINES,
-                                "--previous=" + isWaiting));
+        var program =
+                kubectl.program(
+                        "logs", name(pod), "--tail=" + LOG_LINES, "--previous=" + isWaiting);
+        var result = kubectl.run(program);
         return result.succeeded() ? result.output().lines().toList() : List.of();
     }
 }

@@ -90,7 +90,7 @@ final class PodSettings {
     PodSettings(Path project, Map<String, String> environment) {
         this.settings = read(project, environment);
         for (var name : names(project)) {
-            var value = settings.text(name).orElse("").strip();
+            var value = value(name);
             boolean isMachineSetting =
                     MACHINE_SETTINGS.contains(name) || value.equals(ExampleLogins.EXAMPLE);
             if (!value.isEmpty() && !isMachineSetting) {
@@ -135,7 +135,6 @@ final class PodSettings {
         }
     }
 
-    /** The settings that are not secret. */
     Map<String, String> nonSecret() {
         return nonSecret;
     }
@@ -151,7 +150,8 @@ final class PodSettings {
     }
 
     int port() {
-        var chosen = number("GDD_PORT", PORT);
+        var text = value("GDD_PORT");
+        var chosen = text.matches("\\d{1,5}") ? Integer.parseInt(text) : PORT;
         return chosen < PORT_MIN ? PORT : chosen;
     }
 
@@ -160,14 +160,9 @@ final class PodSettings {
         return port() == MANAGE_PORT ? MANAGE_PORT + 1 : MANAGE_PORT;
     }
 
-    private int number(String name, int otherwise) {
-        var text = settings.text(name).orElse("").strip();
-        return text.matches("\\d{1,5}") ? Integer.parseInt(text) : otherwise;
-    }
-
     /** The prefix of all paths, including those of the health checks. */
     String rootPath() {
-        return settings.text("GDD_ROUTE_ROOT_PATH").orElse("").strip();
+        return value("GDD_ROUTE_ROOT_PATH");
     }
 
     Duration grace() {
@@ -180,17 +175,17 @@ final class PodSettings {
 
     /** Whether the nodes find each other by gossip. */
     boolean isGossip() {
-        return registry().isEmpty()
-                ? settings.text("GDD_MODE").orElse("").strip().equals("micro")
+        return value("GDD_REGISTRY").isEmpty()
+                ? value("GDD_MODE").equals("micro")
                 : isRegistry("gossip");
     }
 
     /** Whether the settings select this registry. */
     boolean isRegistry(String name) {
-        return List.of(registry().split("\\s*,\\s*")).contains(name);
+        return List.of(value("GDD_REGISTRY").split("\\s*,\\s*")).contains(name);
     }
 
-    private String registry() {
-        return settings.text("GDD_REGISTRY").orElse("").strip();
+    private String value(String name) {
+        return settings.text(name).orElse("").strip();
     }
 }

@@ -56,7 +56,6 @@ record Workload(JsonValue json) {
                 .collect(Collectors.joining(","));
     }
 
-    /** The desired number of replicas. */
     int desiredReplicas() {
         return json.at("spec", "replicas").number();
     }
@@ -110,7 +109,7 @@ record Workload(JsonValue json) {
 
     /** Whether the status is about the latest change. */
     private boolean isObserved() {
-        return json.at("status", "observedGeneration").number() >= generation();
+        return status("observedGeneration") >= generation();
     }
 
     private int status(String name) {

@@ -38,7 +38,8 @@ public final class DebianPackage {
         try {
             FileTree.delete(content);
             copyService(content.resolve("opt").resolve(service.name()));
-            write(content, "lib/systemd/system/" + service.name() + ".service", unit(), false);
+            var unit = new StartScript(service).unit();
+            write(content, "lib/systemd/system/" + service.name() + ".service", unit, false);
             write(content, "DEBIAN/control", control(version), false);
             write(content, "DEBIAN/postinst", afterInstallation(), true);
             write(content, "DEBIAN/prerm", beforeRemoval(), true);
@@ -68,18 +69,13 @@ public final class DebianPackage {
 
     private void build(Path content, Path file) {
         // The usual compression takes several times as long for a Java runtime.
-        var arguments = new String[] {"dpkg-deb", "-Zgzip", "--root-owner-group", "--build"};
         var program =
-                Program.in(service.folder(), arguments)
+                Program.in(service.folder(), "dpkg-deb", "-Zgzip", "--root-owner-group", "--build")
                         .with(List.of(content.toString(), file.toString()));
         var outcome = shell.run(program);
         if (!outcome.succeeded()) {
             throw new Failure("dpkg-deb failed", outcome.lines());
         }
-    }
-
-    private String unit() {
-        return new StartScript(service).unit();
     }
 
     /** A tilde sorts a snapshot before its release. */

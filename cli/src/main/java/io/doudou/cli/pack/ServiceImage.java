@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A packed service as a container image, with the user, port and environment of a new project's
@@ -45,15 +44,18 @@ public final class ServiceImage {
         var arguments =
                 new ArrayList<>(List.of("--user", USER, "--folder", FOLDER, "--port", PORT));
         environment().forEach((name, value) -> arguments.addAll(List.of("--env", name, value)));
-        Stream.of(service.runtime(), service.libraries(), service.cache(), service.application())
-                .filter(Files::exists)
-                .map(layer -> List.of(layer.getFileName().toString(), layer.toString()))
-                .forEach(
-                        layer -> {
-                            arguments.add("--layer");
-                            arguments.addAll(layer);
-                            arguments.add(FOLDER + "/" + layer.getFirst());
-                        });
+        var layers =
+                List.of(
+                        service.runtime(),
+                        service.libraries(),
+                        service.cache(),
+                        service.application());
+        for (var layer : layers) {
+            if (Files.exists(layer)) {
+                var name = layer.getFileName().toString();
+                arguments.addAll(List.of("--layer", name, layer.toString(), FOLDER + "/" + name));
+            }
+        }
         service.command(FOLDER).forEach(word -> arguments.addAll(List.of("--entrypoint", word)));
         return arguments;
     }

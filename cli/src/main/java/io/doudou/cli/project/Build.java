@@ -62,11 +62,8 @@ public final class Build {
      */
     public static boolean isPlain(Project project, String doudouVersion) {
         var poms = project.modules().stream().map(Module::pom).toList();
-        return poms.stream()
-                        .noneMatch(
-                                pom ->
-                                        pom.build().stream()
-                                                .anyMatch(UNSUPPORTED_ELEMENTS::contains))
+        var elements = poms.stream().flatMap(pom -> pom.build().stream());
+        return elements.noneMatch(UNSUPPORTED_ELEMENTS::contains)
                 && project.modules().stream()
                         .filter(module -> !module.javaFiles().isEmpty())
                         .allMatch(
@@ -255,7 +252,7 @@ public final class Build {
     private void writeClasses(Module module, Compilation compilation) throws IOException {
         var kept = compilation.classes().keySet();
         for (var file : Module.files(module.classes(), "")) {
-            var path = module.classes().relativize(file).toString().replace('\\', '/');
+            var path = Project.relativePath(module.classes(), file);
             if (isCompilerOutput(path) && !kept.contains(path)) {
                 invalidateDependents(module);
                 Files.delete(file);
@@ -284,7 +281,7 @@ public final class Build {
     private static void writeSources(Module module, Compilation compilation) throws IOException {
         var folder = module.generatedSources();
         for (var file : Module.files(folder, ".java")) {
-            var path = folder.relativize(file).toString().replace('\\', '/');
+            var path = Project.relativePath(folder, file);
             if (!compilation.sources().containsKey(path)) {
                 Files.delete(file);
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,6 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
                 }
             """;
 
-    /** Compiles a file with its libraries. */
     public static CompiledFile of(JavaFile file, List<Path> libraries, Javac javac) {
         var sources = List.of(file.source());
         return new CompiledFile(
@@ -41,16 +41,16 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     }
 
     /**
-     * Checks that the program can start.
+     * Checks that the program can start, and returns its main class.
      *
      * @param folder the folder that paths in errors are relative to
      * @throws Failure if it does not compile or has no main method
      */
-    public void check(Path folder) {
+    public String check(Path folder) {
         if (!compilation.succeeded()) {
             throw new Failure("it does not compile", errors(folder));
         }
-        mainClass();
+        return mainClass();
     }
 
     /** Formats the errors with paths relative to a folder, each with a fix if one is known. */
@@ -106,15 +106,14 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     }
 
     private static boolean isMain(MethodModel method) {
-        var parameters = method.methodTypeSymbol().parameterList();
+        var parameters =
+                method.methodTypeSymbol().parameterList().stream()
+                        .map(ClassDesc::displayName)
+                        .toList();
         return method.methodName().equalsString("main")
                 && !method.flags().has(AccessFlag.PRIVATE)
                 && !method.flags().has(AccessFlag.ABSTRACT)
-                && (parameters.isEmpty()
-                        || parameters.stream()
-                                .map(parameter -> parameter.displayName())
-                                .toList()
-                                .equals(List.of("String[]")));
+                && (parameters.isEmpty() || parameters.equals(List.of("String[]")));
     }
 
     private Failure withoutMain() {

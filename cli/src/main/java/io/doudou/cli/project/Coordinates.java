@@ -1,6 +1,6 @@
 package io.doudou.cli.project;
 
-import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,13 +38,9 @@ public record Coordinates(
         return new Coordinates(
                 match.group(1),
                 match.group(2),
-                orElse(match.group(3), ""),
-                orElse(match.group(4), ""),
-                orElse(match.group(5), "jar"));
-    }
-
-    private static String orElse(@Nullable String text, String other) {
-        return text == null ? other : text;
+                requireNonNullElse(match.group(3), ""),
+                requireNonNullElse(match.group(4), ""),
+                requireNonNullElse(match.group(5), "jar"));
     }
 
     boolean isBom() {

@@ -18,7 +18,6 @@ public final class Failure extends RuntimeException {
     /** A required tool, such as Maven, is not installed. */
     public static final int TOOL_MISSING = 3;
 
-    private final String message;
     private final int status;
     private final transient List<String> details;
 
@@ -32,14 +31,12 @@ public final class Failure extends RuntimeException {
 
     public Failure(int status, String message, List<String> details) {
         super(message);
-        this.message = message;
         this.status = status;
         this.details = List.copyOf(details);
     }
 
     public Failure(String message, Throwable cause) {
         super(message, cause);
-        this.message = message;
         this.status = FAILED;
         this.details = List.of();
     }
@@ -50,7 +47,7 @@ public final class Failure extends RuntimeException {
     }
 
     public String message() {
-        return message;
+        return String.valueOf(getMessage());
     }
 
     public int status() {

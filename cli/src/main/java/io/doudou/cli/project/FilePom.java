@@ -2,6 +2,7 @@ package io.doudou.cli.project;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The single-module POM for a single-file program, with the libraries from its {@code //DEPS}
@@ -93,8 +94,6 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
     }
 
     private static String elements(List<Coordinates> libraries) {
-        var xml = new StringBuilder();
-        libraries.forEach(library -> xml.append(library.dependency()));
-        return xml.toString();
+        return libraries.stream().map(Coordinates::dependency).collect(Collectors.joining());
     }
 }

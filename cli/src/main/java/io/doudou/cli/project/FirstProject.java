@@ -42,12 +42,8 @@ final class FirstProject {
         }
         var terminal = Terminal.system(System.getenv());
         try {
-            project.get()
-                    .create(
-                            Path.of("").toAbsolutePath(),
-                            words.getFirst(),
-                            terminal,
-                            Shell.system());
+            var here = Path.of("").toAbsolutePath();
+            project.get().create(here, words.getFirst(), terminal, Shell.system());
         } catch (Failure failure) {
             terminal.failure(failure.message());
             failure.details().forEach(terminal::detail);

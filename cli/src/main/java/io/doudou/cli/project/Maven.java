@@ -174,10 +174,7 @@ public final class Maven {
         }
         var file = Path.of(matcher.group(1));
         var shown = file.startsWith(root) ? root.relativize(file) : file;
-        return shown.toString().replace('\\', '/')
-                + ":"
-                + matcher.group(2)
-                + ": "
-                + matcher.group(3);
+        var path = shown.toString().replace('\\', '/');
+        return path + ":" + matcher.group(2) + ": " + matcher.group(3);
     }
 }

@@ -74,26 +74,8 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
     }
 
     @Override
-    public JavaFileObject getJavaFileForOutputForOriginatingFiles(
-            Location location,
-            String className,
-            JavaFileObject.Kind kind,
-            FileObject... originatingFiles) {
-        return write(location, className.replace('.', '/') + kind.extension, kind);
-    }
-
-    @Override
     public FileObject getFileForOutput(
             Location location, String packageName, String relativeName, FileObject sibling) {
-        return write(location, path(packageName, relativeName), JavaFileObject.Kind.OTHER);
-    }
-
-    @Override
-    public FileObject getFileForOutputForOriginatingFiles(
-            Location location,
-            String packageName,
-            String relativeName,
-            FileObject... originatingFiles) {
         return write(location, path(packageName, relativeName), JavaFileObject.Kind.OTHER);
     }
 

@@ -50,10 +50,6 @@ public record Message(
         }
     }
 
-    private String position(Path folder) {
-        return file.map(it -> Project.relativePath(folder, it) + ":" + line).orElse("");
-    }
-
     /** Formats the message for the terminal: file and line, text, and source excerpt. */
     public String format(Project project) {
         return format(project.root());
@@ -61,8 +57,10 @@ public record Message(
 
     /** Formats the message with a file path that is relative to this folder. */
     public String format(Path folder) {
+        var position =
+                file.map(it -> Project.relativePath(folder, it) + ":" + line + ": ").orElse("");
         var lines = text.split("\n", 2);
-        var firstLine = (file.isPresent() ? position(folder) + ": " : "") + lines[0];
+        var firstLine = position + lines[0];
         var middle = excerpt.isEmpty() ? "" : "\n" + excerpt.indent(4).stripTrailing();
         return firstLine + middle + (lines.length > 1 ? "\n" + lines[1] : "");
     }

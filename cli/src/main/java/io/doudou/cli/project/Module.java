@@ -27,22 +27,18 @@ public record Module(Path folder, Pom pom) {
         return Optional.ofNullable(pom.properties().get("doudou.main")).filter(it -> !it.isEmpty());
     }
 
-    /** The source folder {@code src/main/java}. */
     public Path sources() {
         return folder.resolve("src/main/java");
     }
 
-    /** The resource folder {@code src/main/resources}. */
     public Path resources() {
         return folder.resolve("src/main/resources");
     }
 
-    /** The folder of compiled classes, {@code target/classes}. */
     public Path classes() {
         return folder.resolve("target/classes");
     }
 
-    /** The folder of generated sources. */
     public Path generatedSources() {
         return folder.resolve("target/generated-sources/annotations");
     }

@@ -22,7 +22,6 @@ public record OpenApiProject(DocumentSources sources, String document, String do
             GDD_HTTP_URI_BYTES_MAX=1MiB
             """;
 
-    /** The files of the project. */
     public List<Skeleton.File> files(Names names) {
         var files = new ArrayList<Skeleton.File>();
         var pom = new FilePom(List.of(), doudouVersion);

@@ -24,7 +24,6 @@ public record SingleFileProject(JavaFile file, String doudouVersion) {
         return new NewProject(folder, packageName.or(() -> own), false, Optional.empty());
     }
 
-    /** The files of the project. */
     public List<Skeleton.File> files(Names names) {
         var types = FileTypes.of(file);
         var main = types.main(file.name());

@@ -119,7 +119,6 @@ public record StoredType(String type) {
         return word.substring(0, word.length() - (endsInSibilant ? 2 : 1));
     }
 
-    /** The plural of a word. */
     public static String plural(String word) {
         if (word.endsWith("y")
                 && word.length() > 1
@@ -153,27 +152,27 @@ public record StoredType(String type) {
     /** Names, descriptions and three examples of the columns. */
     Map<String, String> columns() {
         return PEOPLE.contains(type)
-                ? Map.ofEntries(
-                        Map.entry("nameIs", "first and last name"),
-                        Map.entry("detail", "phone"),
-                        Map.entry("detailIs", "in international form"),
-                        Map.entry("group", "dept"),
-                        Map.entry("GROUP", "DEPT"),
-                        Map.entry("groupIs", "department"),
-                        Map.entry("groups", "departments"),
-                        Map.entry("first", "\"Ada Lovelace\", \"+44 20 7946 0001\", \"engines\""),
-                        Map.entry("second", "\"Alan Turing\", \"+44 20 7946 0002\", \"engines\""),
-                        Map.entry("third", "\"Grace Hopper\", \"+1 202 555 0103\", \"compilers\""))
-                : Map.ofEntries(
-                        Map.entry("nameIs", "what people call it"),
-                        Map.entry("detail", "note"),
-                        Map.entry("detailIs", "whatever else there is to say"),
-                        Map.entry("group", "kind"),
-                        Map.entry("GROUP", "KIND"),
-                        Map.entry("groupIs", "kind"),
-                        Map.entry("groups", "kinds"),
-                        Map.entry("first", "\"First\", \"an example\", \"small\""),
-                        Map.entry("second", "\"Second\", \"an example, too\", \"small\""),
-                        Map.entry("third", "\"Third\", \"the last example\", \"large\""));
+                ? Map.of(
+                        "nameIs", "first and last name",
+                        "detail", "phone",
+                        "detailIs", "in international form",
+                        "group", "dept",
+                        "GROUP", "DEPT",
+                        "groupIs", "department",
+                        "groups", "departments",
+                        "first", "\"Ada Lovelace\", \"+44 20 7946 0001\", \"engines\"",
+                        "second", "\"Alan Turing\", \"+44 20 7946 0002\", \"engines\"",
+                        "third", "\"Grace Hopper\", \"+1 202 555 0103\", \"compilers\"")
+                : Map.of(
+                        "nameIs", "what people call it",
+                        "detail", "note",
+                        "detailIs", "whatever else there is to say",
+                        "group", "kind",
+                        "GROUP", "KIND",
+                        "groupIs", "kind",
+                        "groups", "kinds",
+                        "first", "\"First\", \"an example\", \"small\"",
+                        "second", "\"Second\", \"an example, too\", \"small\"",
+                        "third", "\"Third\", \"the last example\", \"large\"");
     }
 }

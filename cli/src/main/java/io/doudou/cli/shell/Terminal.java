@@ -71,7 +71,6 @@ public final class Terminal {
         return err;
     }
 
-    /** Prints a line. */
     public synchronized void line(String text) {
         out.println(text);
         out.flush();

@@ -86,7 +86,6 @@ public record ProjectTables(
         }
     }
 
-    /** A task with a connection. */
     @FunctionalInterface
     public interface Work<T> {
         T on(Connection connection) throws SQLException;

@@ -104,14 +104,10 @@ public final class WatchedFile implements AutoCloseable {
 
     private void replace(JavaFile file, Libraries needed) {
         var compiled = CompiledFile.of(file, needed.toCompile(), javac);
-        if (!compiled.compilation().succeeded()) {
-            reportFailure("it does not compile", compiled.errors(folder));
-            return;
-        }
         try {
-            load(compiled, compiled.mainClass());
-        } catch (Failure incomplete) {
-            reportFailure(incomplete.message(), incomplete.details());
+            load(compiled, compiled.check(folder));
+        } catch (Failure failure) {
+            reportFailure(failure.message(), failure.details());
         }
     }
 
