@@ -45,8 +45,7 @@ class CheckoutTest {
             Files.copy(SOURCE.resolve(file), checkout.resolve(file));
         }
         var maven = folder.resolve("bin/mvn");
-        Files.createDirectories(maven.getParent());
-        Files.writeString(maven, "#!/bin/sh\necho '[INFO] Building Doudou core 1 [1/1]'\n");
+        FileTree.write(maven, "#!/bin/sh\necho '[INFO] Building Doudou core 1 [1/1]'\n");
         assertThat(maven.toFile().setExecutable(true)).isTrue();
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.time.Ticker;
@@ -27,6 +29,13 @@ record CommandRun(int status, String output) {
         var output = new StringWriter();
         var context = new CommandContext(terminal(output), shell, folder, environment, ticker);
         return new CommandRun(Doudou.run(context, arguments), output.toString());
+    }
+
+    /** Runs a command that must succeed, without Maven, and returns its output. */
+    static String succeeding(Path folder, String... arguments) {
+        var run = of(new ProjectShell(), folder, arguments);
+        assertThat(run.status()).as(run.output()).isZero();
+        return run.output();
     }
 
     /** A terminal without colours, whose clock stands still. */

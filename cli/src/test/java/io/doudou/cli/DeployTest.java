@@ -113,14 +113,9 @@ class DeployTest {
 
     @Test
     void nodesStartAgainWhenOnlyTheirSettingsChanged() throws IOException {
-        kubectl.stub("get secret usersvc", "secret/usersvc")
-                .stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .stub("apply", list(settings(6070), statefulSet(2, 3, 3)))
-                .stub("rollout restart statefulset/usersvc", "restarted")
-                .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
+        kubectl.stub("get secret usersvc", "secret/usersvc");
 
-        assertThat(doudou("svc", "deploy")).contains("3 of 3 nodes");
-        assertThat(kubectl.calls()).anyMatch(call -> call.contains("rollout restart"));
+        assertNodesRestartAfterApplying(settings(6070));
     }
 
     @Test
@@ -165,10 +160,14 @@ class DeployTest {
 
     @Test
     void aNewSecretRestartsRunningNodes() throws IOException {
-        kubectl.stub("get secret usersvc", "")
-                .stub("create -f -", "secret/usersvc created")
-                .stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .stub("apply", list(settings(6060), statefulSet(2, 3, 3)))
+        kubectl.stub("get secret usersvc", "").stub("create -f -", "secret/usersvc created");
+
+        assertNodesRestartAfterApplying(settings(6060));
+    }
+
+    private void assertNodesRestartAfterApplying(String settings) throws IOException {
+        kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
+                .stub("apply", list(settings, statefulSet(2, 3, 3)))
                 .stub("rollout restart statefulset/usersvc", "restarted")
                 .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 

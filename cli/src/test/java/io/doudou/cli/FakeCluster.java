@@ -2,7 +2,6 @@ package io.doudou.cli;
 
 import io.doudou.gossip.wire.Dialect;
 import io.doudou.gossip.wire.Envelope;
-import io.doudou.gossip.wire.Host;
 import io.doudou.gossip.wire.Key;
 import io.doudou.gossip.wire.KeyRing;
 import io.doudou.gossip.wire.Status;
@@ -56,14 +55,11 @@ final class FakeCluster implements AutoCloseable {
                         "go1.16.6",
                         "v0.7.2",
                         ",\"data\":{\"zone\":\"b\"}");
-        staged.putMember("users-1", host(dialect), Status.ALIVE, java);
-        staged.putMember("orders-1", host(dialect), Status.SUSPECT, go);
-        staged.putMember("serf-1", host(dialect), Status.LEFT, "");
-        staged.putMember("\033[2Jusers-\u202e2", host(dialect), Status.DEAD, "\0\1");
-    }
-
-    private static Host host(Dialect dialect) {
-        return dialect.host("127.0.0.1");
+        var host = dialect.host("127.0.0.1");
+        staged.putMember("users-1", host, Status.ALIVE, java);
+        staged.putMember("orders-1", host, Status.SUSPECT, go);
+        staged.putMember("serf-1", host, Status.LEFT, "");
+        staged.putMember("\033[2Jusers-\u202e2", host, Status.DEAD, "\0\1");
     }
 
     /** A new clock for one command, which the member moves in place of a real timeout. */

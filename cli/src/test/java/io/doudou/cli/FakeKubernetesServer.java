@@ -178,34 +178,28 @@ final class FakeKubernetesServer implements AutoCloseable {
     }
 
     private static String resources(String version, List<String> kinds) {
+        var resource =
+                """
+                {'name': '%ss', 'singularName': '', 'namespaced': true, 'kind': '%s',
+                 'verbs': ['create', 'delete', 'get', 'list', 'patch']}
+                """;
+        var start = "{'kind': 'APIResourceList', 'groupVersion': '%s', 'resources': [";
         return kinds.stream()
-                .map(
-                        kind ->
-                                """
-                                {'name': '%ss', 'singularName': '', 'namespaced': true, 'kind': '%s',
-                                 'verbs': ['create', 'delete', 'get', 'list', 'patch']}
-                                """
-                                        .formatted(kind.toLowerCase(Locale.ROOT), kind))
-                .collect(
-                        joining(
-                                ",",
-                                "{'kind': 'APIResourceList', 'groupVersion': '%s', 'resources': ["
-                                        .formatted(version),
-                                "]}"));
+                .map(kind -> resource.formatted(kind.toLowerCase(Locale.ROOT), kind))
+                .collect(joining(",", start.formatted(version), "]}"));
     }
 
     private static String schema(String group, List<String> kinds) {
+        var path =
+                """
+                '/%2$s': {'patch': {
+                  'parameters': [{'name': 'fieldValidation', 'in': 'query'},
+                                 {'name': 'dryRun', 'in': 'query'}],
+                  'x-kubernetes-group-version-kind':
+                    {'group': '%1$s', 'version': 'v1', 'kind': '%2$s'}}}
+                """;
         return kinds.stream()
-                .map(
-                        kind ->
-                                """
-                                '/%2$s': {'patch': {
-                                  'parameters': [{'name': 'fieldValidation', 'in': 'query'},
-                                                 {'name': 'dryRun', 'in': 'query'}],
-                                  'x-kubernetes-group-version-kind':
-                                    {'group': '%1$s', 'version': 'v1', 'kind': '%2$s'}}}
-                                """
-                                        .formatted(group, kind))
+                .map(kind -> path.formatted(group, kind))
                 .collect(joining(",", "{'openapi': '3.0.0', 'paths': {", "}}"));
     }
 

@@ -96,12 +96,8 @@ final class FakeMember implements AutoCloseable {
 
     /** Sets an entry at another address. */
     synchronized void putMember(String name, Address address, Status status, String meta) {
-        removeMember(name);
-        table.add(new NodeState(name, address, Bytes.of(meta), 1, status, VERSIONS));
-    }
-
-    synchronized void removeMember(String name) {
         table.removeIf(state -> state.name().equals(name));
+        table.add(new NodeState(name, address, Bytes.of(meta), 1, status, VERSIONS));
     }
 
     private synchronized StreamMessage table(PushPull request) {
@@ -161,11 +157,8 @@ final class FakeMember implements AutoCloseable {
         try {
             while (true) {
                 packets.receive(packet);
-                codec.open(
-                        packet.getData(),
-                        0,
-                        packet.getLength(),
-                        new PingResponder(codec, packet, name));
+                var responder = new PingResponder(codec, packet, name);
+                codec.open(packet.getData(), 0, packet.getLength(), responder);
                 packet.setLength(packet.getData().length);
             }
         } catch (SocketException closed) {

@@ -54,7 +54,7 @@ class HttpKeepsBytesTest {
 
     @BeforeEach
     void aProjectWithOneMethodMissing() throws IOException {
-        doudou(folder, "svc", "init", "user-service");
+        CommandRun.succeeding(folder, "svc", "init", "user-service");
         var root = folder.resolve("user-service");
         contract = root.resolve("api/src/main/java/userservice/UserService.java");
         implementation =
@@ -94,7 +94,7 @@ class HttpKeepsBytesTest {
         Files.writeString(implementation, before);
         var contractBefore = Files.readAllBytes(contract);
 
-        var printed = doudou(folder.resolve("user-service"), "svc", "http");
+        var printed = CommandRun.succeeding(folder.resolve("user-service"), "svc", "http");
 
         var brace = kept.lastIndexOf("\n}") + 1;
         var expected = kept.substring(0, brace) + added + kept.substring(brace);
@@ -105,11 +105,5 @@ class HttpKeepsBytesTest {
 
     private static String windows(String text) {
         return text.replace("\n", "\r\n");
-    }
-
-    private static String doudou(Path folder, String... arguments) {
-        var run = CommandRun.of(new ProjectShell(), folder, arguments);
-        assertThat(run.status()).as(run.output()).isZero();
-        return run.output();
     }
 }

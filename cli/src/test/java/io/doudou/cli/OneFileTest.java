@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.doudou.cli.project.CompiledFile;
@@ -114,14 +115,11 @@ class OneFileTest {
         var maven = new FailingMaven();
         var libraries = new FileLibraries(folder.resolve("cache"), "1");
         var file = file("//DEPS org.jsoup:jsoup:0");
-        assertThatThrownBy(() -> libraries.of(file, maven, terminal))
-                .isInstanceOfSatisfying(
-                        Failure.class,
-                        failure ->
-                                assertThat(failure.details())
-                                        .containsExactly(
-                                                "Failed to execute goal: org.jsoup:jsoup:jar:0 was"
-                                                        + " not found"));
+        var failure =
+                catchThrowableOfType(Failure.class, () -> libraries.of(file, maven, terminal));
+
+        assertThat(failure.details())
+                .containsExactly("Failed to execute goal: org.jsoup:jsoup:jar:0 was not found");
         assertThat(maven.commands).hasSize(2);
     }
 
@@ -148,11 +146,7 @@ class OneFileTest {
     }
 
     private static String details(CompiledFile file) {
-        try {
-            return "it has a main: " + file.mainClass();
-        } catch (Failure failure) {
-            return String.join("\n", failure.details());
-        }
+        return String.join("\n", catchThrowableOfType(Failure.class, file::mainClass).details());
     }
 
     @Test

@@ -59,7 +59,7 @@ class OpenApiClientCommandTest {
     void aProjectWithADocument() throws IOException {
         doudou(folder, "svc", "init", "shop");
         project = folder.resolve("shop");
-        Files.writeString(project.resolve("my parcels.yaml"), DOCUMENT);
+        write("my parcels.yaml", DOCUMENT);
     }
 
     @Test
@@ -72,8 +72,7 @@ class OpenApiClientCommandTest {
                 .contains(
                         "my parcels.yaml: paths./parcels/{id}.head is left out: the verb is not"
                                 + " supported");
-        assertThat(Files.readString(project.resolve(SERVICE)))
-                .contains("@Nullable Long getParcel(");
+        assertThat(read(SERVICE)).contains("@Nullable Long getParcel(");
     }
 
     @Test
@@ -88,7 +87,7 @@ class OpenApiClientCommandTest {
         var changed =
                 DOCUMENT.replace("schema: {type: string}}", "schema: {type: integer}}")
                         .replace("[integer, \"null\"]", "string");
-        Files.writeString(project.resolve("my parcels.yaml"), changed);
+        write("my parcels.yaml", changed);
 
         var checked = client("my parcels.yaml", "--check");
 
@@ -119,13 +118,13 @@ class OpenApiClientCommandTest {
                     Fish: {properties: {water: {type: integer}}}
                 """;
         var client = project.resolve(SERVICE).getParent();
-        Files.writeString(project.resolve("pets.yaml"), pets);
+        write("pets.yaml", pets);
         client("my parcels.yaml");
         client("pets.yaml");
         Files.writeString(
                 client.resolve("Mine.java"), "package shop.service.client; class Mine {}");
-        Files.writeString(
-                project.resolve("pets.yaml"),
+        write(
+                "pets.yaml",
                 pets.replace("{$ref: \"#/components/schemas/Dog\"},", "")
                         .replace("water: {type: integer}", "water: {type: string}"));
 
@@ -163,8 +162,8 @@ class OpenApiClientCommandTest {
     @Test
     void typesOfAnotherDocumentAreNotWrittenOver() throws IOException {
         client("my parcels.yaml");
-        var first = Files.readString(project.resolve(SERVICE));
-        Files.writeString(project.resolve("other.yaml"), DOCUMENT.replace("getParcel", "track"));
+        var first = read(SERVICE);
+        write("other.yaml", DOCUMENT.replace("getParcel", "track"));
 
         assertThat(client("other.yaml"))
                 .contains("these types are of another document")
@@ -180,8 +179,8 @@ class OpenApiClientCommandTest {
     @Test
     void aRenamedDocumentReplacesAllTypesOfItsOldName() throws IOException {
         var box = DOCUMENT.replace("{type: [integer, \"null\"]}", "{$ref: box.yaml}");
-        Files.writeString(project.resolve("box.yaml"), "properties: {width: {type: integer}}");
-        Files.writeString(project.resolve("old.yaml"), box);
+        write("box.yaml", "properties: {width: {type: integer}}");
+        write("old.yaml", box);
         client("old.yaml");
 
         assertThat(client("my parcels.yaml", "--check")).contains("ParcelService.getParcel is");
@@ -233,12 +232,12 @@ class OpenApiClientCommandTest {
                 .contains("there is no *_openapi3.json in " + project, "-f");
         assertThat(status).isEqualTo(2);
 
-        Files.writeString(project.resolve("parcelsvc_openapi3.json"), DOCUMENT);
+        write("parcelsvc_openapi3.json", DOCUMENT);
         assertThat(doudou(project, "svc", "http", "client")).contains("  wrote " + SERVICE);
         assertThat(doudou(project.resolve("service"), "svc", "http", "client"))
                 .contains("  kept  " + SERVICE);
 
-        Files.writeString(project.resolve("usersvc_openapi3.json"), DOCUMENT);
+        write("usersvc_openapi3.json", DOCUMENT);
         assertThat(doudou(project, "svc", "http", "client"))
                 .contains("choose one with -f", "parcelsvc_openapi3.json", "usersvc_openapi3.json");
         assertThat(status).isEqualTo(2);
@@ -307,7 +306,7 @@ class OpenApiClientCommandTest {
     @Test
     void addressAndLoginSettingsAreAddedToEnvExample() throws IOException {
         client("my parcels.yaml", "-e", "parcels");
-        assertThat(Files.readString(project.resolve(".env.example")))
+        assertThat(read(".env.example"))
                 .endsWith(
                         "PARCELS=https://parcels.example\n# PARCELS_LOGIN=header X-Api-Key KEY\n");
     }
@@ -320,10 +319,10 @@ class OpenApiClientCommandTest {
                         "    get:\n"
                             + "      servers: [{url: \"https://photos.parcels.example/v2\"}]\n");
         client("my parcels.yaml", "-e", "parcels");
-        Files.writeString(project.resolve("my parcels.yaml"), photos);
+        write("my parcels.yaml", photos);
         assertThat(client("my parcels.yaml", "-e", "parcels"))
                 .contains("  PARCELS_PHOTOS=https://photos.parcels.example\n");
-        assertThat(Files.readString(project.resolve(".env.example")))
+        assertThat(read(".env.example"))
                 .endsWith(
                         """
                         PARCELS=https://parcels.example
@@ -349,18 +348,18 @@ class OpenApiClientCommandTest {
                 .contains("public @Nullable Long getParcel(String id) {\n        return 1L;");
         assertThat(Files.readString(mock.resolve("Main.java")))
                 .contains(".serve(ParcelServiceRoutes.of(new ParcelServiceImpl()))");
-        assertThat(Files.readString(project.resolve("mock/.env")))
+        assertThat(read("mock/.env"))
                 .contains(
                         "\nGDD_LOGIN_API_KEY_IN=header X-Api-Key\n"
                                 + "GDD_LOGIN_API_KEYS=example:example-key\n");
-        assertThat(Files.readString(project.resolve("mock/Dockerfile")))
+        assertThat(read("mock/Dockerfile"))
                 .contains("\nENV GDD_LOGIN_API_KEY_IN=\"header X-Api-Key\"\nEXPOSE ");
     }
 
     @Test
     void callersLogInWithAnExampleInEveryWayOfTheDocument() throws IOException {
-        Files.writeString(
-                project.resolve("logins.yaml"),
+        write(
+                "logins.yaml",
                 """
                 openapi: 3.0.3
                 security: [{token: []}, {name: []}, {session: []}]
@@ -372,17 +371,16 @@ class OpenApiClientCommandTest {
                     session: {type: apiKey, in: cookie, name: session}
                 """);
         mock("logins.yaml");
-        assertThat(Files.readString(project.resolve("mock/.env")))
+        assertThat(read("mock/.env"))
                 .contains("\nGDD_LOGIN_API_KEY_IN=bearer, cookie session\n")
                 .contains("\nGDD_LOGIN_PASSWORDS=example:example-key\n");
-        assertThat(Files.readString(project.resolve("mock/Dockerfile")))
-                .doesNotContain("example-key");
+        assertThat(read("mock/Dockerfile")).doesNotContain("example-key");
     }
 
     @Test
     void whatCallersCreateChangeAndDeleteIsRemembered() throws IOException {
-        Files.writeString(
-                project.resolve("cars.yaml"),
+        write(
+                "cars.yaml",
                 """
                 openapi: 3.0.3
                 paths:
@@ -425,9 +423,7 @@ class OpenApiClientCommandTest {
                       properties: {car: {$ref: "#/components/schemas/Car"}}
                 """);
         mock("cars.yaml");
-        assertThat(
-                        Files.readString(
-                                project.resolve("mock/src/main/java/mock/CarsServiceImpl.java")))
+        assertThat(read("mock/src/main/java/mock/CarsServiceImpl.java"))
                 .contains("ExampleStore<Long, Car> cars =\n")
                 .contains("new ExampleStore<>(1L, id -> new Car(id, \"example colour\"))")
                 .contains("return new GetCarsResult(cars.all());")
@@ -440,8 +436,8 @@ class OpenApiClientCommandTest {
 
     @Test
     void aPathVariableMayBeNamedAfterItsResource() throws IOException {
-        Files.writeString(
-                project.resolve("shop.yaml"),
+        write(
+                "shop.yaml",
                 """
                 openapi: 3.0.3
                 paths:
@@ -484,8 +480,8 @@ class OpenApiClientCommandTest {
 
     @Test
     void examplesOfTheDocumentAreTheResponses() throws IOException {
-        Files.writeString(
-                project.resolve("cars.yaml"),
+        write(
+                "cars.yaml",
                 """
                 openapi: 3.0.3
                 paths:
@@ -511,14 +507,14 @@ class OpenApiClientCommandTest {
                         maker: {type: string, example: "Daimler \\"1900\\""}
                 """);
         mock("cars.yaml");
-        assertThat(Files.readString(project.resolve("mock/src/main/java/mock/CarServiceImpl.java")))
+        assertThat(read("mock/src/main/java/mock/CarServiceImpl.java"))
                 .contains("new Car(12L, \"mauve\", 1, \"Daimler \\\"1900\\\"\")");
     }
 
     @Test
     void picturesAndEventsHaveExamplesToo() throws IOException {
-        Files.writeString(
-                project.resolve("cars.yaml"),
+        write(
+                "cars.yaml",
                 """
                 openapi: 3.0.3
                 paths:
@@ -532,14 +528,14 @@ class OpenApiClientCommandTest {
                       responses: {"200": {content: {application/x-ndjson: {schema: {type: integer}}}}}
                 """);
         mock("cars.yaml");
-        assertThat(Files.readString(project.resolve("mock/src/main/java/mock/CarServiceImpl.java")))
+        assertThat(read("mock/src/main/java/mock/CarServiceImpl.java"))
                 .contains("return new ByteArrayInputStream(\"An example.\".getBytes(")
                 .contains("return Source.of(List.of(1L));");
     }
 
     @Test
     void anInvalidOrMissingDocumentIsReported() throws IOException {
-        Files.writeString(project.resolve("notes.txt"), "Call the office.");
+        write("notes.txt", "Call the office.");
         assertThat(client("notes.txt"))
                 .contains("notes.txt is no OpenAPI document: it has no paths");
         assertThat(status).isEqualTo(1);
@@ -549,22 +545,29 @@ class OpenApiClientCommandTest {
 
     @Test
     void aDocumentOfWhichNothingCanBeCalledSaysWhy() throws IOException {
-        var file = project.resolve("calls.yaml");
-        Files.writeString(
-                file,
+        write(
+                "calls.yaml",
                 "openapi: 3.0.3\npaths: {/a: {head: {responses: {'204': {description: None.}}}}}");
         assertThat(client("calls.yaml"))
                 .contains("the document has no operations", "/a.head is left out: the verb");
         assertThat(mock("calls.yaml")).contains("the document has no operations");
-        Files.writeString(
-                file,
+        write(
+                "calls.yaml",
                 "openapi: 3.1.0\n"
                         + "webhooks: {pet.new: {post: {responses: {'204': {description: Ok.}}}}}");
         assertThat(client("calls.yaml")).contains("calls.yaml has only webhooks");
         assertThat(status).isEqualTo(1);
         mock("calls.yaml");
-        assertThat(Files.readString(project.resolve("mock/src/main/java/mock/PetNewService.java")))
+        assertThat(read("mock/src/main/java/mock/PetNewService.java"))
                 .contains("@Post(\"/pet.new\")");
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.writeString(project.resolve(path), text);
+    }
+
+    private String read(String path) throws IOException {
+        return Files.readString(project.resolve(path));
     }
 
     private String client(String document, String... options) {

@@ -214,17 +214,7 @@ class OpenApiProjectTest {
     }
 
     private String init(Path document) {
-        var run =
-                CommandRun.of(
-                        new ProjectShell(),
-                        folder,
-                        "svc",
-                        "init",
-                        "mock",
-                        "-f",
-                        document.toString());
-        assertThat(run.status()).as(run.output()).isZero();
-        return run.output();
+        return CommandRun.succeeding(folder, "svc", "init", "mock", "-f", document.toString());
     }
 
     private String test(String name) throws IOException {

@@ -3,7 +3,6 @@ package io.doudou.cli;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,8 +34,8 @@ class ProjectShell extends ChangedShell {
     /** Writes the files that Maven would write: the libraries of each module. */
     static void listLibraries(Path project) {
         var lines = new ArrayList<>(List.of("", "The following files have been resolved:"));
-        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("test-classes"))
+        ProjectTests.LIBRARIES.stream()
+                .filter(entry -> !entry.toString().contains("test-classes"))
                 .forEach(entry -> lines.add("   group:name:jar:1:compile:" + entry));
         try (Stream<Path> files = Files.walk(project)) {
             var poms = files.filter(file -> file.endsWith("pom.xml")).toList();

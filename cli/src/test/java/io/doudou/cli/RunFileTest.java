@@ -1,5 +1,7 @@
 package io.doudou.cli;
 
+import static io.doudou.cli.WatchedProject.ok;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Predicate;
 
 /** {@code doudou run Hello.java}: one file is a service, without a project. */
 @Timeout(120)
@@ -45,9 +46,5 @@ class RunFileTest {
             service.requestUntil(GREETING, ok("Good day, Ada"), ok("Good night, Ada"));
             assertThat(service.stop()).isZero();
         }
-    }
-
-    private static Predicate<String> ok(String text) {
-        return response -> response.contains("200 ") && response.contains(text);
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.cli;
 
+import static io.doudou.cli.WatchedProject.ok;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -9,7 +11,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.function.Predicate;
 
 /** {@code svc run -w} on a real project, in separate processes. */
 @Timeout(120)
@@ -44,9 +45,5 @@ class RunWatchTest {
             assertThat(project.stop()).isZero();
             assertThat(project.isPortFree()).isTrue();
         }
-    }
-
-    private static Predicate<String> ok(String name) {
-        return response -> response.contains("200 ") && response.contains(name);
     }
 }

@@ -2,6 +2,8 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.Test;
@@ -9,7 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -44,19 +45,13 @@ class SchemathesisTest {
                 Files.copy(DOCUMENTS.resolve(document), folder.resolve("openapi.yaml")));
     }
 
-    private void compare(String address, String examples, String... login) throws Exception {
-        var command = new ArrayList<>(List.of(RequiredTool.SCHEMATHESIS.require().toString()));
-        command.addAll(List.of("run", "openapi.yaml", "--url", address));
-        command.addAll(List.of("--seed", "20261122", "--max-examples", examples));
-        command.addAll(List.of(login));
-        var report = folder.resolve("report.txt");
-        int status =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(report.toFile())
-                        .start()
-                        .waitFor();
-        assertThat(status).as(Files.readString(report)).isZero();
+    private void compare(String address, String examples, String... login) {
+        var program =
+                Program.in(folder, RequiredTool.SCHEMATHESIS.require().toString())
+                        .with(List.of("run", "openapi.yaml", "--url", address))
+                        .with(List.of("--seed", "20261122", "--max-examples", examples))
+                        .with(List.of(login));
+        var outcome = Shell.system().run(program);
+        assertThat(outcome.status()).as(String.join("\n", outcome.lines())).isZero();
     }
 }

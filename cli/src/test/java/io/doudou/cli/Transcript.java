@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.option.Settings;
 
@@ -124,13 +125,11 @@ final class Transcript implements AutoCloseable {
     }
 
     private List<String> files() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile)
-                    .map(file -> folder.relativize(file).toString().replace('\\', '/'))
-                    .filter(file -> !file.contains("target/") && !file.startsWith(".git/"))
-                    .sorted()
-                    .toList();
-        }
+        return FileTree.files(folder).stream()
+                .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                .filter(file -> !file.contains("target/") && !file.startsWith(".git/"))
+                .sorted()
+                .toList();
     }
 
     /** {@code s/old/new/ FILE}, where both texts are taken as they are. */

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
@@ -35,7 +34,8 @@ class WatchTest {
         try (var seed = new FakeMember(Envelope.plain(), "a");
                 var other = new FakeMember(Envelope.plain(), "b")) {
             seed.putMember("a", Status.ALIVE, "");
-            var watch = watch(seed.address());
+            var status = new FutureTask<>(() -> watch(seed.address()));
+            var thread = Thread.ofPlatform().daemon().start(status);
             assertThat(lines.next()).isEqualTo("up       a  (gossip %s)", seed.address());
             assertThat(lines.next()).isEqualTo("1 node: 1 up, as %s sees it", seed.address());
 
@@ -57,9 +57,9 @@ class WatchTest {
             assertThat(afterASecond()).startsWith("no member responds: ");
 
             ticker.awaitSleepers(1);
-            watch.thread.interrupt();
+            thread.interrupt();
             assertThat(lines.next()).isEqualTo("doudou: stopped");
-            assertThat(watch.status.get(10, TimeUnit.SECONDS)).isZero();
+            assertThat(status.get(10, TimeUnit.SECONDS)).isZero();
         }
     }
 
@@ -69,23 +69,11 @@ class WatchTest {
         return lines.next();
     }
 
-    private Running watch(String seed) {
+    private int watch(String seed) {
         var terminal = CommandRun.terminal(lines);
         var context = new CommandContext(terminal, Shell.system(), Path.of(""), Map.of(), ticker);
-        var status =
-                new FutureTask<>(
-                        () ->
-                                Doudou.run(
-                                        context,
-                                        "cluster",
-                                        "watch",
-                                        "--seed",
-                                        seed,
-                                        "--timeout=30"));
-        return new Running(Thread.ofPlatform().daemon().start(status), status);
+        return Doudou.run(context, "cluster", "watch", "--seed", seed, "--timeout=30");
     }
-
-    private record Running(Thread thread, FutureTask<Integer> status) {}
 
     /** The printed lines without their times. */
     private static final class Lines extends Writer {
@@ -101,7 +89,7 @@ class WatchTest {
         public void write(char[] text, int from, int length) {
             partialLine.append(text, from, length);
             for (int end = partialLine.indexOf("\n"); end >= 0; end = partialLine.indexOf("\n")) {
-                complete.addAll(List.of(partialLine.substring(0, end).stripTrailing()));
+                complete.add(partialLine.substring(0, end).stripTrailing());
                 partialLine.delete(0, end + 1);
             }
         }

@@ -2,9 +2,9 @@ package io.doudou.cli;
 
 import io.doudou.cli.project.FileLibraries;
 import io.doudou.cli.project.JavaFile;
+import io.doudou.testkit.JavaLauncher;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A service under {@code svc run -w}, or one file under {@code run}, in a process of its own and on
@@ -57,7 +57,7 @@ final class WatchedProject implements AutoCloseable {
 
     /** Creates a project in an empty folder, starts it, and waits until it listens. */
     static WatchedProject start(Path folder) throws IOException, InterruptedException {
-        CommandRun.of(new ProjectShell(), folder, "svc", "init", "user-service");
+        CommandRun.succeeding(folder, "svc", "init", "user-service");
         var root = folder.resolve("user-service");
         ProjectShell.listLibraries(root);
         return new WatchedProject(
@@ -68,8 +68,7 @@ final class WatchedProject implements AutoCloseable {
     /** Creates the service of an OpenAPI document, and waits until it listens. */
     static WatchedProject startMock(Path document) throws IOException, InterruptedException {
         var folder = document.resolveSibling(".");
-        CommandRun.of(
-                new ProjectShell(), folder, "svc", "init", "mock", "--from", document.toString());
+        CommandRun.succeeding(folder, "svc", "init", "mock", "--from", document.toString());
         var root = folder.resolve("mock");
         ProjectShell.listLibraries(root);
         var builder = builder(root, "svc", "run", "--", "--port", "0");
@@ -93,13 +92,17 @@ final class WatchedProject implements AutoCloseable {
 
     /** The command line in a process of its own, without the settings of this one. */
     static ProcessBuilder builder(Path folder, String... arguments) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = Stream.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp");
-        var program = Stream.of(System.getProperty("java.class.path"), Doudou.class.getName());
-        var all = Stream.of(command, program, Stream.of(arguments)).flatMap(it -> it).toList();
-        var builder = new ProcessBuilder(all).directory(folder.toFile()).redirectErrorStream(true);
+        var command = new ArrayList<>(JavaLauncher.plainCommand(Doudou.class.getName()));
+        command.addAll(List.of(arguments));
+        var builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("GDD_"));
         return builder;
+    }
+
+    /** Matches a response with status 200 and this text. */
+    static Predicate<String> ok(String text) {
+        return response -> response.contains("200 ") && response.contains(text);
     }
 
     /** Where the service listens. */
@@ -216,16 +219,12 @@ final class WatchedProject implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         client.close();
         if (process.isAlive()) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
-        try {
-            process.inputReader().close();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        process.inputReader().close();
     }
 }

@@ -2,16 +2,16 @@ package io.doudou.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.cloud.tools.jib.hash.Digests;
+
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 
@@ -159,12 +159,7 @@ final class PublishedBase {
         return out.toByteArray();
     }
 
-    private static String digest(byte[] content) {
-        try {
-            var hash = MessageDigest.getInstance("SHA-256").digest(content);
-            return "sha256:" + HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new AssertionError(impossible);
-        }
+    private static String digest(byte[] content) throws IOException {
+        return Digests.computeDigest(new ByteArrayInputStream(content)).getDigest().toString();
     }
 }

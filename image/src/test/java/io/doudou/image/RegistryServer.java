@@ -2,13 +2,12 @@ package io.doudou.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.plugin.Reach;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 
@@ -57,11 +57,7 @@ final class RegistryServer implements AutoCloseable {
     }
 
     private boolean isListening() {
-        try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return true;
-        } catch (IOException refused) {
-            return false;
-        }
+        return Reach.of("127.0.0.1:" + port, Duration.ofSeconds(1)) == Reach.REACHED;
     }
 
     int port() {
@@ -85,44 +81,37 @@ final class RegistryServer implements AutoCloseable {
     }
 
     private HttpResponse<byte[]> fetch(String path) throws IOException, InterruptedException {
+        var list = "application/vnd.docker.distribution.manifest.list.v2+json";
         return send(
-                request(URI.create("/v2/" + path))
+                request("/v2/" + path)
                         .header("Accept", "application/vnd.oci.image.manifest.v1+json")
-                        .header(
-                                "Accept",
-                                "application/vnd.docker.distribution.manifest.list.v2+json"));
+                        .header("Accept", list));
     }
 
     /** Uploads a layer or a configuration. */
     void putBlob(String name, String digest, byte[] content)
             throws IOException, InterruptedException {
-        var upload =
-                send(
-                        request(URI.create("/v2/" + name + "/blobs/uploads/"))
-                                .POST(BodyPublishers.noBody()));
+        var upload = send(request("/v2/" + name + "/blobs/uploads/").POST(BodyPublishers.noBody()));
         var location = upload.headers().firstValue("Location").orElseThrow();
-        put(URI.create(location + "&digest=" + digest), "application/octet-stream", content);
+        put(location + "&digest=" + digest, "application/octet-stream", content);
     }
 
     /** Uploads a manifest or an index. */
     void putManifest(String name, String tag, String type, String json)
             throws IOException, InterruptedException {
-        put(URI.create("/v2/" + name + "/manifests/" + tag), type, json.getBytes(UTF_8));
+        put("/v2/" + name + "/manifests/" + tag, type, json.getBytes(UTF_8));
     }
 
-    private void put(URI location, String type, byte[] content)
+    private void put(String location, String type, byte[] content)
             throws IOException, InterruptedException {
-        var response =
-                send(
-                        request(location)
-                                .header("Content-Type", type)
-                                .PUT(BodyPublishers.ofByteArray(content)));
+        var request = request(location).header("Content-Type", type);
+        var response = send(request.PUT(BodyPublishers.ofByteArray(content)));
         if (response.statusCode() != 201) {
             throw new IOException(location + ": " + new String(response.body(), UTF_8));
         }
     }
 
-    private HttpRequest.Builder request(URI location) {
+    private HttpRequest.Builder request(String location) {
         var login = (USER + ":" + PASSWORD).getBytes(UTF_8);
         return HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + port + "/").resolve(location))

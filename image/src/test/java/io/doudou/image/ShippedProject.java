@@ -1,5 +1,7 @@
 package io.doudou.image;
 
+import io.doudou.testkit.JavaLauncher;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,11 +144,9 @@ final class ShippedProject implements AutoCloseable {
         if (arguments[0].equals("doudou") && COMMAND.isPresent()) {
             command.set(0, COMMAND.get());
         } else if (arguments[0].equals("doudou")) {
-            var java = Path.of(System.getProperty("java.home"), "bin/java").toString();
+            var image = "-Ddoudou.image=" + CLASS_PATH;
             command.removeFirst();
-            command.addAll(0, List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-            command.addAll(3, List.of("-Ddoudou.image=" + CLASS_PATH, "-cp", CLASS_PATH));
-            command.add(6, "io.doudou.cli.Doudou");
+            command.addAll(0, JavaLauncher.plainCommand("io.doudou.cli.Doudou", image));
         }
         var builder = new ProcessBuilder(command).directory(where.toFile());
         builder.environment().put(ImageSpec.PASSWORD, RegistryServer.PASSWORD);

@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.doudou.cli.project.FileTree;
 import io.doudou.testkit.RequiredTool;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,20 +23,13 @@ class ShippedServiceTest {
     private static final int CHANGE_BYTES_MAX = 200_000;
 
     @TempDir private static Path folder;
-    private static ShippedProject project;
+    @AutoClose private static ShippedProject project;
 
     @BeforeAll
     static void pushANewProject() throws Exception {
         RequiredTool.GIT.require();
         project = ShippedProject.create(folder);
         project.push("first");
-    }
-
-    @AfterAll
-    static void stopRegistry() throws IOException {
-        if (project != null) {
-            project.close();
-        }
     }
 
     @Test

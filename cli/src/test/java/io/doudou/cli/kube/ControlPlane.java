@@ -1,10 +1,16 @@
 package io.doudou.cli.kube;
 
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.cli.shell.Output;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
-import io.doudou.time.Ticker;
 
 import org.opentest4j.TestAbortedException;
 
@@ -18,7 +24,6 @@ import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -174,17 +179,16 @@ final class ControlPlane implements AutoCloseable {
     /** Starts the API server with its previous state. */
     void startServer() {
         server = start("apiserver", serverCommand());
-        var ticker = Ticker.system();
-        for (long end = ticker.nanos() + READY_TIMEOUT.toNanos(); !isReady(); ) {
-            if (ticker.nanos() - end > 0 || !server.isAlive()) {
-                throw new IllegalStateException("the API server did not start\n" + log());
-            }
-            pause(ticker);
+        try {
+            eventually(READY_TIMEOUT, this::isReady);
+        } catch (AssertionError notReady) {
+            throw new IllegalStateException("the API server did not start\n" + log(), notReady);
         }
     }
 
     private boolean isReady() {
-        return runKubectl("get", "--raw=/readyz").status() == 0;
+        assertThat(server.isAlive()).as("the API server runs").isTrue();
+        return runKubectl("get", "--raw=/readyz").succeeded();
     }
 
     private String log() {
@@ -192,15 +196,6 @@ final class ControlPlane implements AutoCloseable {
             return Files.readString(folder.resolve("apiserver.log"));
         } catch (IOException unreadable) {
             return unreadable.toString();
-        }
-    }
-
-    private static void pause(Ticker ticker) {
-        try {
-            ticker.sleep(Duration.ofMillis(50));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the server starts", interrupted);
         }
     }
 
@@ -224,36 +219,18 @@ final class ControlPlane implements AutoCloseable {
     /** Runs kubectl as the administrator and returns its output; throws if it fails. */
     String kubectl(String... arguments) {
         var result = runKubectl(arguments);
-        if (result.status() != 0) {
-            throw new AssertionError(
-                    "kubectl " + String.join(" ", arguments) + "\n" + result.text());
-        }
-        return result.text().strip();
+        assertThat(result.status()).as("kubectl %s: %s", List.of(arguments), result).isZero();
+        return result.output().strip();
     }
 
-    /** The result of a command: its error output after a failure, else its output. */
-    private record KubectlResult(int status, String text) {}
-
     /** Uses only this cluster's configuration, so that kubectl reaches no other. */
-    private KubectlResult runKubectl(String... arguments) {
-        var errors = folder.resolve("kubectl.log");
-        var command = new ArrayList<>(List.of(kubectl));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command).redirectError(errors.toFile());
-        builder.environment().put("KUBECONFIG", folder.resolve("config").toString());
-        builder.environment().put("HOME", folder.toString());
-        try {
-            var process = builder.start();
-            var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            int status = process.waitFor();
-            return new KubectlResult(
-                    status, status == 0 ? output : output + Files.readString(errors));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", interrupted);
-        }
+    private Output runKubectl(String... arguments) {
+        var command =
+                Program.in(folder, kubectl)
+                        .with(List.of(arguments))
+                        .with("KUBECONFIG", folder.resolve("config").toString())
+                        .with("HOME", folder.toString());
+        return Shell.system().runWithInput(command, "");
     }
 
     private Process start(String name, List<String> command) {

@@ -4,9 +4,6 @@ import static io.doudou.testkit.Eventually.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.cli.project.FileTree;
-import io.doudou.cli.project.Names;
-import io.doudou.cli.project.Skeleton;
 import io.doudou.kubernetes.KubernetesOptions;
 import io.doudou.kubernetes.KubernetesRegistry;
 import io.doudou.option.Settings;
@@ -15,7 +12,7 @@ import io.doudou.registry.Service;
 import io.doudou.registry.Watch;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The files of {@code doudou svc push} and the registry, with a real API server. Its build takes
@@ -40,7 +36,7 @@ class ControlPlaneTest {
     private static final String IMAGE = "registry.example:5000/shop/usersvc:v20260101120000";
 
     @TempDir private static Path server;
-    private static ControlPlane cluster;
+    @AutoClose private static ControlPlane cluster;
 
     @TempDir private Path folder;
 
@@ -49,30 +45,15 @@ class ControlPlaneTest {
         cluster = new ControlPlane(server);
     }
 
-    @AfterAll
-    static void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theFilesOfNewProjectsAreAcceptedWithoutWarnings(boolean hasDatabase) throws IOException {
-        for (var each : Manifests.write(project(hasDatabase), SERVICE, IMAGE)) {
+        for (var each :
+                Manifests.write(ManifestsTest.project(folder, hasDatabase), SERVICE, IMAGE)) {
             var file = "--filename=" + each.file();
             var output = cluster.kubectl("apply", "--dry-run=server", "--warnings-as-errors", file);
             assertThat(output).contains("service/usersvc created (server dry run)");
         }
-    }
-
-    private Path project(boolean hasDatabase) throws IOException {
-        var names = Names.of("user-service", Optional.empty());
-        var project = folder.resolve(names.project());
-        for (var file : new Skeleton(names, "1", hasDatabase, Optional.empty()).files()) {
-            FileTree.write(project.resolve(file.path()), file.content());
-        }
-        return project;
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,7 @@ class ManifestsTest {
     void filesOfNewProjectsAreValid() throws Exception {
         var files = new ArrayList<Path>();
         for (var hasDatabase : List.of(true, false)) {
-            var written = Manifests.write(project(hasDatabase), "usersvc", IMAGE);
+            var written = Manifests.write(project(folder, hasDatabase), "usersvc", IMAGE);
             assertThat(written).extracting(Written::change).containsOnly(Change.CREATED);
             written.forEach(each -> files.add(each.file()));
         }
@@ -60,16 +62,16 @@ class ManifestsTest {
         requireValid(List.of(Manifests.deployment(folder, "usersvc")));
     }
 
-    private static void requireValid(List<Path> files) throws Exception {
-        var command = new ArrayList<>(List.of(VALIDATOR.require().toString()));
-        command.addAll(List.of("--strict", "-k", "1.36.0"));
-        files.forEach(file -> command.add(file.toString()));
-        var validation = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(validation.getInputStream().readAllBytes());
-        assertThat(validation.waitFor()).as(output).isZero();
+    private void requireValid(List<Path> files) {
+        var validator =
+                Program.in(folder, VALIDATOR.require().toString(), "--strict", "-k", "1.36.0");
+        var outcome =
+                Shell.system().run(validator.with(files.stream().map(Path::toString).toList()));
+        assertThat(outcome.status()).as(String.join("\n", outcome.lines())).isZero();
     }
 
-    private Path project(boolean hasDatabase) throws IOException {
+    /** Writes a new project below a folder. */
+    static Path project(Path folder, boolean hasDatabase) throws IOException {
         var names = Names.of("user-service", Optional.empty());
         var project = folder.resolve(hasDatabase ? "with" : "without").resolve(names.project());
         for (var file : new Skeleton(names, "1", hasDatabase, Optional.empty()).files()) {
@@ -80,7 +82,7 @@ class ManifestsTest {
 
     @Test
     void theNameOfTheServiceIsThatOfItsSettings() throws IOException {
-        assertThat(Manifests.serviceName(project(false))).isEqualTo("usersvc");
+        assertThat(Manifests.serviceName(project(folder, false))).isEqualTo("usersvc");
     }
 
     /** Compares with the golden StatefulSet, whose pods other tests run. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.RequiredTool;
 
@@ -44,7 +45,7 @@ class PackedServiceTest {
         var link =
                 Files.createSymbolicLink(folder.resolve("start"), new StartScript(service).write());
 
-        assertThat(run(folder, link.toString(), "--port", "6061"))
+        assertThat(run(link.toString(), "--port", "6061"))
                 .startsWith("-Xmx64m", "-XX:MaxRAMPercentage=75")
                 .containsSequence(
                         "-cp",
@@ -62,26 +63,23 @@ class PackedServiceTest {
         var script = new StartScript(service).write().toString();
 
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
-        assertThat(run(folder, "env", "JAVA_HOME=" + home, script)).contains("shop.service.Main");
+        assertThat(run("env", "JAVA_HOME=" + home, script)).contains("shop.service.Main");
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
-        assertThat(run(folder, "sh", "-c", "JAVA_HOME='" + home + "' '" + script + "' || true"))
+        assertThat(run("sh", "-c", "JAVA_HOME='" + home + "' '" + script + "' || true"))
                 .singleElement()
                 .asString()
                 .startsWith("shop needs Java 25 or later")
                 .endsWith("is 17: set JAVA_HOME");
-        assertThat(run(folder, "sh", "-c", "JAVA_HOME=/away '" + script + "' || true"))
+        assertThat(run("sh", "-c", "JAVA_HOME=/away '" + script + "' || true"))
                 .containsExactly(
                         "shop needs Java 25 or later, and /away/bin/java is missing: set"
                                 + " JAVA_HOME");
     }
 
-    private static List<String> run(Path where, String... words) throws Exception {
-        var builder = new ProcessBuilder(words).directory(where.toFile()).redirectErrorStream(true);
-        builder.environment().put("JAVA_OPTS", "-Xmx64m");
-        var process = builder.start();
-        var lines = process.inputReader().readAllLines();
-        assertThat(process.waitFor()).as(lines::toString).isZero();
-        return lines;
+    private List<String> run(String... words) {
+        var outcome = Shell.system().run(Program.in(folder, words).with("JAVA_OPTS", "-Xmx64m"));
+        assertThat(outcome.status()).as(outcome::toString).isZero();
+        return outcome.lines();
     }
 
     @Test
@@ -104,9 +102,9 @@ class PackedServiceTest {
 
         var file = new DebianPackage(service, Shell.system()).write("1.2-SNAPSHOT").toString();
 
-        assertThat(run(folder, "dpkg-deb", "--field", file, "Package", "Version"))
+        assertThat(run("dpkg-deb", "--field", file, "Package", "Version"))
                 .containsExactly("Package: shop", "Version: 1.2~SNAPSHOT");
-        assertThat(String.join("\n", run(folder, "dpkg-deb", "--contents", file)))
+        assertThat(String.join("\n", run("dpkg-deb", "--contents", file)))
                 .containsPattern("-rwxr-xr-x root/root .* ./opt/shop/bin/shop")
                 .contains("./lib/systemd/system/shop.service");
     }

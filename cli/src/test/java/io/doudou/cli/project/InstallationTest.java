@@ -38,8 +38,7 @@ class InstallationTest {
     void installBelowANameWithSpaces() throws IOException {
         home = folder.resolve("R&D d\u00fc").resolve("doudou-1.0");
         Files.createDirectories(home.resolve("repository"));
-        Files.createDirectories(home.resolve("lib"));
-        Files.writeString(home.resolve("lib/libraries"), KNOWN);
+        FileTree.write(home.resolve("lib/libraries"), KNOWN);
         installed = Installation.of(home.resolve("lib/doudou.jar").toString()).orElseThrow();
     }
 
@@ -85,8 +84,7 @@ class InstallationTest {
     void mavensFolderMayBeASetting() throws IOException {
         assertThat(LocalRepository.of(Map.of(), folder).folder())
                 .isEqualTo(folder.resolve(".m2/repository"));
-        Files.createDirectories(folder.resolve(".m2"));
-        Files.writeString(
+        FileTree.write(
                 folder.resolve(".m2/settings.xml"),
                 "<settings><localRepository>${user.home}/jars</localRepository></settings>");
         assertThat(LocalRepository.of(Map.of(), folder).folder()).isEqualTo(folder.resolve("jars"));
@@ -94,8 +92,8 @@ class InstallationTest {
 
     @Test
     void aSettingThatIsEmptyOrInACommentIsIgnored() throws IOException {
-        Files.writeString(
-                Files.createDirectories(folder.resolve(".m2")).resolve("settings.xml"),
+        FileTree.write(
+                folder.resolve(".m2/settings.xml"),
                 """
                 <settings>
                   <!-- localRepository
@@ -126,12 +124,9 @@ class InstallationTest {
 
     @Test
     void mavenIsAskedForEverythingElse() throws IOException {
-        assertThat(
-                        libraries(
-                                written(
-                                        "<artifactId>doudou</artifactId>",
-                                        "<artifactId>doudou-nats</artifactId>"),
-                                "service"))
+        var nats =
+                written("<artifactId>doudou</artifactId>", "<artifactId>doudou-nats</artifactId>");
+        assertThat(libraries(nats, "service"))
                 .as("a library that the release does not have")
                 .isEmpty();
         assertThat(libraries(written("<version>1.0</version>", "<version>0.9</version>"), "api"))
