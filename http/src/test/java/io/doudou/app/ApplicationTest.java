@@ -36,7 +36,6 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -172,7 +171,6 @@ class ApplicationTest {
         }
     }
 
-    @DisplayName("spec 20.15: a failure reaches the caller with its status and its message")
     @ParameterizedTest
     @EnumSource
     void theCallerGetsTheFaultThatTheHandlerThrew(Place place) {
@@ -192,7 +190,6 @@ class ApplicationTest {
         assertThat(client(place).json(getEcho("still"), TEXT)).startsWith("still");
     }
 
-    @DisplayName("spec 20.10: a required value that is missing is a 400 with its name")
     @ParameterizedTest
     @EnumSource
     void aMissingParameterIsNamed(Place place) {
@@ -237,7 +234,6 @@ class ApplicationTest {
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
-    @DisplayName("spec 20.9: files, texts and downloads arrive unchanged")
     @ParameterizedTest
     @EnumSource(names = {"HERE", "ELSEWHERE"})
     void filesTravelBothWays(Place place) throws IOException {
@@ -279,7 +275,6 @@ class ApplicationTest {
     }
 
     @Test
-    @DisplayName("spec 20.15: a cancelled request is a 400 in the manner of go-doudou")
     void aCancelledRequestIs400InTheMannerOfGoDoudou() {
         var settings = Local.settings(Map.of("GDD_HTTP_CANCELLED_STATUS", "400"));
         Handler cancelling =

@@ -11,7 +11,6 @@ import io.doudou.http.server.UsedMemory;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -170,7 +169,6 @@ class HostileCallsTest {
         assertThat(exchange(GOOD)).contains("\"John\"");
     }
 
-    @DisplayName("calls and streams with spoiled bytes, of which nothing is left")
     @Test
     void mutatedRequestsNeitherBreakTheServerNorLeakMemory() throws IOException {
         var stream = "Micro-Endpoint: Greeter.Chat\r\nMicro-Stream: 7\r\n";

@@ -27,7 +27,6 @@ import io.doudou.time.Ticker;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -203,7 +202,6 @@ class StreamEndsTest {
         }
     }
 
-    @DisplayName("go-micro 16: who only listens may do so for as long as he likes")
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
@@ -301,7 +299,6 @@ class StreamEndsTest {
 
     // The server stops.
 
-    @DisplayName("go-micro 17.D9: a stream may end within the grace, and is ended then")
     @ParameterizedTest
     @EnumSource
     void aStreamingClientIsNotifiedOfShutdown(CallMode mode) throws Exception {

@@ -30,7 +30,6 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -316,7 +315,6 @@ class StreamedCallsTest {
                 .hasStackTraceContaining("out of numbers");
     }
 
-    @DisplayName("go-micro 17.D12: a handler learns that nobody reads any more")
     @ParameterizedTest
     @EnumSource
     void closingEndsTheStreamOnTheOtherSide(Place place) throws InterruptedException {
@@ -344,7 +342,6 @@ class StreamedCallsTest {
         }
     }
 
-    @DisplayName("100,000 values through one stream, all of them right")
     @ParameterizedTest
     @EnumSource(names = {"HERE", "ELSEWHERE", "CALLED", "CARRIED"})
     void manyValuesStayInOrder(Place place) {

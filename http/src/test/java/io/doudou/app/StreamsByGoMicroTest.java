@@ -12,7 +12,6 @@ import io.doudou.http.Routes;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,7 +107,6 @@ class StreamsByGoMicroTest {
         }
     }
 
-    @DisplayName("go-micro 17.D12: the caller's end is the end of what it sends")
     @Test
     void aMethodThatTakesAStreamAnswersAfterItsEnd() throws IOException {
         try (var caller = caller("Greeter.Sum")) {
@@ -283,7 +281,6 @@ class StreamsByGoMicroTest {
         }
     }
 
-    @DisplayName("100,000 messages through one stream, all of them right")
     @Test
     void manyMessagesStayInOrder() throws IOException {
         try (var caller = caller("Greeter.Count")) {

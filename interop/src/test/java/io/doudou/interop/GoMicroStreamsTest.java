@@ -13,7 +13,6 @@ import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,7 +133,6 @@ class GoMicroStreamsTest {
         }
     }
 
-    @DisplayName("go-micro 17.D9: a service that stops says so, and one that is killed is noticed")
     @ParameterizedTest
     @CsvSource({"MICRO5, KILLED", "MICRO5, FINISHED", "MICRO1, KILLED", "MICRO1, FINISHED"})
     void aGoMicroClientNoticesThatAJavaServiceEnded(GoMicro release, End end) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +45,6 @@ class StatefulSetTest {
     }
 
     @Test
-    @DisplayName("go-doudou 20.48: one cluster, using only generated files")
     void itsPodsFormOneClusterAndAreReplacedWithoutALostCall() {
         var pods = new ArrayList<Pod>();
         for (var i = 0; i < Integer.parseInt(file.value("replicas")); i++) {

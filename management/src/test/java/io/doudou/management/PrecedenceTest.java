@@ -9,7 +9,6 @@ import io.doudou.option.Option;
 import io.doudou.option.Setting;
 import io.doudou.option.Settings;
 
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,6 @@ class PrecedenceTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("options")
-    @DisplayName("the first source that has a variable decides")
     void theFirstPlaceThatNamesAVariableDecides(Option<?> option) throws IOException {
         var text = validText(option);
         var environment = Map.of(option.key(), text);

@@ -40,7 +40,7 @@ record OldTerm(String words, String better) {
                     old("[Ss]erves all threads", "thread-safe"),
                     old("[Bb]elongs to (?:the|its|one) (?:event )?loop", "confined to its loop"),
                     old("must bear", "must be idempotent"),
-                    old("specification \\d", "the reason itself"));
+                    old("spec(?:ification)? \\d+", "the reason itself"));
 
     /** All terms as one pattern, with a group for each, because one pass over a file is quick. */
     private static final Pattern ANY =

@@ -2,7 +2,6 @@ package io.doudou.http.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -15,7 +14,6 @@ import java.util.Locale;
 class DateLineTest {
 
     @Test
-    @DisplayName("RFC 9110, 5.6.7: the date of the example")
     void aDateIsWrittenAsTheRfcSays() {
         assertThat(line(Instant.parse("1994-11-06T08:49:37Z")))
                 .isEqualTo("Date: Sun, 06 Nov 1994 08:49:37 GMT\r\n");

@@ -13,7 +13,6 @@ import io.doudou.http.StuckHandler;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -27,7 +26,6 @@ class DrainTest {
     private final Route hello = onGet("/hello", r -> RunningServer.text("hello"));
 
     @Test
-    @DisplayName("spec 20.25: a running request finishes, new connections are refused")
     void runningRequestsFinish() throws Exception {
         try (var server = RunningServer.of(slow);
                 var idle = server.connect();

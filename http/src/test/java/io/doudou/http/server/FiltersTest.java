@@ -19,7 +19,6 @@ import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
@@ -77,7 +76,6 @@ class FiltersTest {
     }
 
     @Test
-    @DisplayName("spec 20.30: X-Request-ID is accepted, generated and returned")
     void theRequestIdIsAcceptedOrMade() throws IOException {
         var accepted = get("/scope", "X-Request-ID: abc-1");
         assertThat(accepted.header("x-request-id")).isEqualTo("abc-1");

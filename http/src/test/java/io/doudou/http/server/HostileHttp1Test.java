@@ -13,7 +13,6 @@ import io.doudou.option.Settings;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -219,7 +218,6 @@ class HostileHttp1Test {
     }
 
     @Test
-    @DisplayName("issue: 1 MB URLs are a 414")
     void aLongUrlIsRefused() throws IOException {
         assertRefused("GET /" + "a".repeat(1 << 20) + " HTTP/1.1\r\nHost: x\r\n\r\n", 414);
     }

@@ -15,7 +15,6 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -72,7 +71,6 @@ class HttpServerTest {
     }
 
     @Test
-    @DisplayName("spec 20.16: a handler that throws is a 500, and the server goes on")
     void aHandlerThatThrowsRevealsOnlyTheRequestId() throws IOException {
         try (var client = server.connect()) {
             var response = client.get("/broken");

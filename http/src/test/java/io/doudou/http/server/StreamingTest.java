@@ -21,7 +21,6 @@ import io.doudou.service.Download;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -89,7 +88,6 @@ class StreamingTest {
     }
 
     @Test
-    @DisplayName("spec 20.14: a download of 1 GiB takes constant memory, also for a slow reader")
     void aLargeDownloadTakesConstantMemory() throws IOException {
         var before = UsedMemory.heap();
         client.sendGet("/gib");
@@ -155,7 +153,6 @@ class StreamingTest {
     }
 
     @Test
-    @DisplayName("spec 20.14: the name of a file is quoted and escaped")
     void fileNamesAreOfferedAsRfc6266Says() throws IOException {
         assertThat(client.get("/name?a+b.txt").header("content-disposition"))
                 .isEqualTo("attachment; filename=\"a b.txt\"");

@@ -18,7 +18,6 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +93,6 @@ class UploadTest {
     }
 
     @Test
-    @DisplayName("spec 20.12: text parts before and after files bind, several files in order")
     void textPartsBindInAnyPosition() throws IOException {
         var response =
                 post(
