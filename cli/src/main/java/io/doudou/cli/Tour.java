@@ -166,7 +166,11 @@ final class Tour {
                 Program.in(root, java, "-cp", "service/target/lib/*", "Call.java")
                         .with(variable, address);
         terminal.line(prompt(variable + "=" + address + " " + program.text()));
-        var printed = checked(program, shell.run(program)).lines();
+        // The JVM announces variables such as JAVA_TOOL_OPTIONS.
+        var printed =
+                checked(program, shell.run(program)).lines().stream()
+                        .filter(line -> !line.matches("(NOTE: )?Picked up \\w+: .*"))
+                        .toList();
         show(printed);
         check(
                 printed.equals(
