@@ -39,10 +39,10 @@ final class InstalledRelease {
         return release;
     }
 
-    /** Runs the installed command, and fails with its output unless it succeeds. */
-    void doudou(Path folder, String... arguments) throws IOException, InterruptedException {
+    /** Runs the installed command, which must succeed, and returns its output. */
+    String doudou(Path folder, String... arguments) throws IOException, InterruptedException {
         var command = home.resolve(".local/bin/doudou").toString();
-        run(folder, Stream.concat(Stream.of(command), Stream.of(arguments)).toList());
+        return run(folder, Stream.concat(Stream.of(command), Stream.of(arguments)).toList());
     }
 
     /** Saves downloads: the repository has all that the usual one has, except Doudou. */
@@ -65,7 +65,7 @@ final class InstalledRelease {
         return home.resolve("repository");
     }
 
-    private void run(Path folder, List<String> command) throws IOException, InterruptedException {
+    private String run(Path folder, List<String> command) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         var environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("XDG_") || name.startsWith("MAVEN_"));
@@ -78,5 +78,6 @@ final class InstalledRelease {
         var process = builder.redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
+        return output;
     }
 }

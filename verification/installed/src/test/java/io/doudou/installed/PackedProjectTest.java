@@ -60,6 +60,27 @@ class PackedProjectTest {
         assertThat(response.body()).contains("\"name\":\"Migrated\"");
     }
 
+    @Test
+    void aServiceThatNeedsItsSettingsToStartGetsACache() throws Exception {
+        var release = InstalledRelease.in(home);
+        var project = home.resolve("users");
+        var main = project.resolve("service/src/main/java/users/service/Main.java");
+        var cache = project.resolve("target/users/cache/libraries.aot");
+        release.doudou(home, "svc", "init", "users");
+        var start = "void main(String[] args) {";
+        var signer = "io.doudou.security.TokenSigner.of(Application.from(args).settings());";
+        edit(main, start, start + signer);
+
+        assertThat(release.doudou(project, "svc", "pack")).doesNotContain("does not start");
+        assertThat(cache).isNotEmptyFile();
+
+        Files.delete(cache);
+        edit(main, signer, "java.util.Objects.requireNonNull(System.getenv(\"USERS_SECRET\"));");
+
+        assertThat(release.doudou(project, "svc", "pack")).contains("only the classes of Doudou");
+        assertThat(cache).isNotEmptyFile();
+    }
+
     private void usePostgresWithMigrations(Path project) throws IOException {
         edit(
                 project.resolve("service/src/main/java/users/service/Main.java"),

@@ -1,5 +1,7 @@
 package io.doudou.cli.live;
 
+import io.doudou.app.Application;
+
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -80,6 +82,16 @@ public final class TrainingMain {
                     "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().readAllBytes();
+        }
+    }
+
+    /** Stands in for a service that does not start without its settings. */
+    static final class EmptyService {
+
+        private EmptyService() {}
+
+        static void main(String... arguments) {
+            Application.from(arguments).run();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
@@ -11,6 +12,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +26,9 @@ import java.util.Map;
 public final class AotCache {
 
     private static final String MAIN = "io.doudou.cli.live.TrainingMain";
+    private static final String FRAMEWORK_ONLY = MAIN + "$EmptyService";
+    private static final String SIGNING_KEYS = "GDD_LOGIN_SIGNING_KEYS";
+    private static final int KEY_BITS = 2048;
     private static final int LINES_MAX = 10;
 
     private final Shell shell;
@@ -38,7 +45,7 @@ public final class AotCache {
     }
 
     /**
-     * Creates the cache unless it is up to date. A service that does not start gets none.
+     * Creates the cache unless it is up to date.
      *
      * @param fingerprints the folder for the fingerprints of the inputs
      */
@@ -60,19 +67,56 @@ public final class AotCache {
         Files.createDirectories(service.cache());
         Files.deleteIfExists(file);
         try (var step = terminal.step("Training the start of " + service.name())) {
-            var outcome = shell.run(training(service, fingerprints));
-            if (outcome.succeeded() && Files.exists(file)) {
+            var outcome = runService(service, fingerprints);
+            var isWhole = outcome.succeeded();
+            var isTrained =
+                    isWhole
+                            || shell.run(training(service, fingerprints, FRAMEWORK_ONLY))
+                                    .succeeded();
+            if (isTrained && Files.exists(file)) {
                 ContentTime.set(file);
                 step.done();
-                return;
+            } else {
+                FileTree.delete(service.cache());
             }
-            FileTree.delete(service.cache());
-            terminal.warning("the service does not start without its settings, so it has no cache");
-            outcome.lines().stream().limit(LINES_MAX).forEach(terminal::detail);
+            if (!isWhole || !Files.exists(file)) {
+                terminal.warning(
+                        "the service does not start without its settings, so "
+                                + (Files.exists(file)
+                                        ? "its cache has only the classes of Doudou"
+                                        : "it has no cache"));
+                outcome.lines().stream().limit(LINES_MAX).forEach(terminal::detail);
+            }
         }
     }
 
-    private Program training(PackedService service, Path fingerprints) throws IOException {
+    /** A service that asks for a signing key gets one that exists for this run only. */
+    private Outcome runService(PackedService service, Path fingerprints) throws IOException {
+        var outcome = shell.run(training(service, fingerprints, service.mainClass()));
+        if (outcome.succeeded()
+                || outcome.lines().stream().noneMatch(line -> line.contains(SIGNING_KEYS))) {
+            return outcome;
+        }
+        return shell.run(
+                training(service, fingerprints, service.mainClass())
+                        .with(SIGNING_KEYS, newKey())
+                        .with("GDD_LOGIN_ISSUER", "http://127.0.0.1")
+                        .with("GDD_LOGIN_AUDIENCE", "training"));
+    }
+
+    private static String newKey() {
+        try {
+            var generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(KEY_BITS);
+            var key = generator.generateKeyPair().getPrivate();
+            return Base64.getEncoder().encodeToString(key.getEncoded());
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has RSA", impossible);
+        }
+    }
+
+    private Program training(PackedService service, Path fingerprints, String mainClass)
+            throws IOException {
         var port = String.valueOf(freePort());
         var libraries = service.folder().resolve(PackedService.LIBRARIES).toString();
         var jar = service.application().resolve(service.jar()).toString();
@@ -82,7 +126,7 @@ public final class AotCache {
                                 service.java())
                         .with(PackedService.FLAGS)
                         .with(List.of("-XX:AOTCacheOutput=" + service.cacheFile()))
-                        .with(List.of("-cp", libraries, MAIN, port, service.mainClass(), jar));
+                        .with(List.of("-cp", libraries, MAIN, port, mainClass, jar));
         return isolated(CacheOptions.withoutMachineCode(program), port);
     }
 

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 public final class Packing {
 
     private static final List<String> TRAINING =
-            List.of("io/doudou/cli/live/TrainingMain.class", "io/doudou/cli/live/MainMethod.class");
+            List.of(
+                    "io/doudou/cli/live/TrainingMain.class",
+                    "io/doudou/cli/live/TrainingMain$EmptyService.class",
+                    "io/doudou/cli/live/MainMethod.class");
 
     private final Service service;
     private final String name;
