@@ -9,6 +9,7 @@ from pathlib import Path
 import links
 import navigation
 import reference
+import search
 from pages import Pages
 
 HERE = Path(__file__).parent
@@ -25,6 +26,7 @@ def main():
         build_pages()
         (WORK / "site").rename(SITE)
         javadoc.result().rename(SITE / reference.FOLDER)
+    search.add_types(SITE)
     problems = links.problems(SITE)
     if problems:
         sys.exit("dev/site: broken links\n" + "\n".join(problems))

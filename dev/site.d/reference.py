@@ -71,6 +71,7 @@ def javadoc(output, sources, marks, title, home, other, common):
     subprocess.run(
         [Path(os.environ["JAVA_HOME"], "bin", "javadoc"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-quiet", "-d", output]
         + ["-encoding", "UTF-8", "-Xdoclint:none", "-notimestamp", "--no-fonts", "-windowtitle", "Doudou", "-doctitle", f"Doudou: {title}"]
+        + ["--add-stylesheet", Path(__file__).with_name("reference.css")]
         + ["-top", f'<div style="padding: 6px 15px">{top}</div>', *common, *files],
         check=True,
     )
