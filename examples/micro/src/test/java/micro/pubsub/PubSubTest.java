@@ -18,6 +18,11 @@ class PubSubTest {
         assertThat(received(printed, " in the queue] ")).containsExactlyInAnyOrder("1", "2", "3");
     }
 
+    @Test
+    void billingReceivesTheOrderThatItPublishes() {
+        assertThat(Printed.by(Billing::main)).containsOnlyOnce("order 7 costs 1250 cents");
+    }
+
     /** The numbers of the events that a subscriber got. */
     private static List<String> received(List<String> printed, String subscriber) {
         return printed.stream()
