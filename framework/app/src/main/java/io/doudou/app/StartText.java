@@ -22,13 +22,13 @@ record StartText(Console console) {
         return "\n" + frame;
     }
 
-    /** The routes in the order given, as go-doudou shows them. */
+    /** The routes in the order given. */
     String routes(List<Route> routes, String root) {
         var rows = new ArrayList<String[]>();
         rows.add(HEADINGS);
         for (var route : routes) {
             if (!route.path().isEmpty()) {
-                rows.add(new String[] {route.name(), route.method(), root + route.path()});
+                rows.add(new String[] {name(route), route.method(), root + route.path()});
             }
         }
         var name = width(rows, 0);
@@ -41,6 +41,15 @@ record StartText(Console console) {
             out.append(row(row, name, method)).append('\n');
         }
         return out.append('\n').toString();
+    }
+
+    /** With its verb: the route of {@code deleteCourse} itself is named {@code Course}. */
+    private static String name(Route route) {
+        if (route.procedure().isEmpty()) {
+            return route.name();
+        }
+        var procedure = route.procedure().get().name();
+        return procedure.substring(procedure.lastIndexOf('.') + 1);
     }
 
     private static String row(String[] cells, int name, int method) {

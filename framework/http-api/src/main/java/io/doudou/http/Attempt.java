@@ -36,7 +36,7 @@ public final class Attempt {
         return number;
     }
 
-    /** The name of the method in the route table, {@code GetUser}; not the HTTP verb. */
+    /** The {@linkplain Route#name() name of the route}, such as {@code PageUsers}. */
     public String method() {
         return request.name();
     }
