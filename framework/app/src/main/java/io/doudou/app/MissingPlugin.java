@@ -9,9 +9,16 @@ final class MissingPlugin {
 
     /** The end of an error message; empty if Doudou has no such plugin. */
     static String advice(String kind, String name) {
-        return isShipped(kind, name)
-                ? "; run \"doudou add %1$s\", or add the artifact doudou-%1$s".formatted(name)
-                : "";
+        return isShipped(kind, name) ? howToAdd(name) : "";
+    }
+
+    /** The same for a codec. All but those of BSON come with the framework. */
+    static String codecAdvice(String name) {
+        return name.startsWith("bson") ? howToAdd("bson") : "";
+    }
+
+    private static String howToAdd(String module) {
+        return "; run \"doudou add %1$s\", or add the artifact doudou-%1$s".formatted(module);
     }
 
     /** A module that is only a registry has no kind in the name of its plugin class. */

@@ -220,12 +220,13 @@ record Plugins(
         var wanted = settings.get(ClientOptions.RPC_CODEC);
         if (!wanted.equals(Codecs.JSON) && codecs.named(wanted).isEmpty()) {
             throw new IllegalArgumentException(
-                    "there is no codec \"%s\" (%s), only %s, %s"
+                    "there is no codec \"%s\" (%s), only %s, %s%s"
                             .formatted(
                                     wanted,
                                     ClientOptions.RPC_CODEC.key(),
                                     Codecs.JSON,
-                                    String.join(", ", codecs.names())));
+                                    String.join(", ", codecs.names()),
+                                    MissingPlugin.codecAdvice(wanted)));
         }
         return codecs;
     }

@@ -477,4 +477,9 @@ class EncodedCallsTest {
                         "there is no codec \"xml\" (GDD_RPC_CODEC), only json, protobuf, msgpack,"
                                 + " msgpackrpc, bytes");
     }
+
+    @Test
+    void aCodecOfAnotherModuleSaysHowToAddIt() {
+        assertThatThrownBy(() -> caller("bson")).hasMessageContaining("run \"doudou add bson\"");
+    }
 }

@@ -73,12 +73,12 @@ final class Add implements Runnable {
 
     private Project project(List<Feature> features) {
         if (!Files.isRegularFile(context.resolve("pom.xml"))) {
+            var libraries = features.stream().flatMap(each -> each.libraries().stream()).toList();
             throw new Failure(
                     "there is no pom.xml in %s; run this in a project, or name these in //DEPS or in your Gradle build:"
                             .formatted(context.folder()),
-                    features.stream()
-                            .flatMap(feature -> feature.libraries().stream())
-                            .filter(library -> library.onlyWith().isEmpty())
+                    libraries.stream()
+                            .filter(each -> each.onlyWith().map(libraries::contains).orElse(true))
                             .map(library -> "  " + library)
                             .distinct()
                             .toList());

@@ -27,6 +27,14 @@ class AddTest {
     }
 
     @Test
+    void outsideAProjectItNamesTheLibrariesThatFeaturesNeedTogether() {
+        var output =
+                CommandRun.of(new ProjectShell(), root, "add", "postgresql", "flyway").output();
+
+        assertThat(output).contains("flyway-database-postgresql").doesNotContain("flyway-mysql");
+    }
+
+    @Test
     void onlyTheServiceOfTheFolderChanges() throws IOException {
         pom("", "<modules><module>shop</module><module>mail</module></modules>");
         var shop = pom("shop", MAIN);
