@@ -14,7 +14,7 @@ final class MissingPlugin {
 
     /** The same for a codec. All but those of BSON come with the framework. */
     static String codecAdvice(String name) {
-        return name.startsWith("bson") ? howToAdd("bson") : "";
+        return name.equals("bson") || name.equals("bsonrpc") ? howToAdd("bson") : "";
     }
 
     private static String howToAdd(String module) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * <p>A route that consumes JSON or a form gets its body whole and bounded before the handler
  * starts; one that consumes multipart reads it while it arrives.
  *
- * @param name such as {@code PageUsers}: a method's name without a leading HTTP verb
+ * @param name such as {@code PageUsers}; the generator drops a leading HTTP verb from it
  * @param method the verb in upper case
  * @param path begins with a slash; {@code {name}} stands for one segment; empty: RPC only
  * @param consumes the type of request bodies; empty: none

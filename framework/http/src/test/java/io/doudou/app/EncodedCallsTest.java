@@ -481,5 +481,6 @@ class EncodedCallsTest {
     @Test
     void aCodecOfAnotherModuleSaysHowToAddIt() {
         assertThatThrownBy(() -> caller("bson")).hasMessageContaining("run \"doudou add bson\"");
+        assertThatThrownBy(() -> caller("bsonn")).hasMessageNotContaining("doudou add");
     }
 }

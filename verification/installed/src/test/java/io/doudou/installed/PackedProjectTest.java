@@ -21,6 +21,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
 /** A project with a database, migrations and a login, from {@code svc init} to production. */
@@ -73,12 +77,36 @@ class PackedProjectTest {
 
         assertThat(release.doudou(project, "svc", "pack")).doesNotContain("does not start");
         assertThat(cache).isNotEmptyFile();
+        assertStartsWithCache(
+                project,
+                "GDD_LOGIN_SIGNING_KEYS=" + signingKey(),
+                "GDD_LOGIN_ISSUER=http://127.0.0.1",
+                "GDD_LOGIN_AUDIENCE=users");
 
         Files.delete(cache);
         edit(main, signer, "java.util.Objects.requireNonNull(System.getenv(\"USERS_SECRET\"));");
 
         assertThat(release.doudou(project, "svc", "pack")).contains("only the classes of Doudou");
         assertThat(cache).isNotEmptyFile();
+        assertStartsWithCache(project, "USERS_SECRET=any");
+    }
+
+    /** With {@code AOTMode=on}, the JVM refuses to start unless it can use the cache. */
+    private void assertStartsWithCache(Path project, String... settings) throws IOException {
+        var command = new ArrayList<>(List.of("env", "JAVA_OPTS=-XX:AOTMode=on"));
+        command.add("JAVA_HOME=" + System.getProperty("java.home"));
+        command.addAll(List.of("GDD_HOST=127.0.0.1", "GDD_PORT=0"));
+        command.addAll(List.of(settings));
+        command.add(project.resolve("target/users/bin/users").toString());
+        try (var packed = new ServerProcess("cached")) {
+            packed.begin(command);
+            packed.await(() -> packed.log().contains("listening on"));
+        }
+    }
+
+    private static String signingKey() throws NoSuchAlgorithmException {
+        var key = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+        return Base64.getEncoder().encodeToString(key.getEncoded());
     }
 
     private void usePostgresWithMigrations(Path project) throws IOException {

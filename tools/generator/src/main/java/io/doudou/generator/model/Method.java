@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  *
  * @param name the Java name, such as {@code getUser}; also the operation id, because overloads are
  *     rejected
- * @param routeName the name in the route table, such as {@code User}; may be empty
+ * @param routeName the name of its route, such as {@code User}; may be empty
  * @param path begins with a slash; {@code {name}} matches one segment
  * @param doc the doc comment as plain text without tags; empty if there is none
  * @param parameters in source order
