@@ -40,6 +40,7 @@
     <module>framework/data</module>
     <module>framework/management</module>
     <module>framework/security</module>
+    <module>framework/gateway</module>
     <module>framework/telemetry</module>
     <module>framework/logback</module>
     <module>framework/log4j</module>
@@ -335,6 +336,11 @@
       <dependency>
         <groupId>io.doudou</groupId>
         <artifactId>doudou-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
+        <artifactId>doudou-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

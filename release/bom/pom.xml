@@ -207,6 +207,11 @@
       </dependency>
       <dependency>
         <groupId>io.doudou</groupId>
+        <artifactId>doudou-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
         <artifactId>doudou-telemetry</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -114,6 +114,11 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-telemetry</artifactId>
       <scope>test</scope>
     </dependency>

@@ -130,6 +130,16 @@ record ProjectModule(
                     onCore("security")
                             .on("app", "http-api", "http-syntax")
                             .with("com.nimbusds", "org.bouncycastle.crypto"),
+                    onCore("gateway")
+                            .on(
+                                    "app",
+                                    "http-api",
+                                    "http-client",
+                                    "http-engine",
+                                    "http-server",
+                                    "http-syntax",
+                                    "management")
+                            .with(NETTY, JACKSON),
                     onCore("telemetry")
                             .on("http-api")
                             .with("io.opentelemetry.api", "io.opentelemetry.context"),

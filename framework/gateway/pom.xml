@@ -1,0 +1,112 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.doudou</groupId>
+    <artifactId>doudou-reactor</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>doudou-gateway</artifactId>
+  <name>Doudou gateway</name>
+  <description>One address for the public methods of all services in a registry.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http-syntax</artifactId>
+    </dependency>
+    <!-- The documentation page and the health probes. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-management</artifactId>
+    </dependency>
+    <!-- Tokens and browser sessions. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-gossip</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-websocket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <!-- A build that skips the tests makes no test jars, so it must not ask for them. -->
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.doudou</groupId>
+          <artifactId>doudou-http-api</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.doudou</groupId>
+          <artifactId>doudou-http-server</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.doudou</groupId>
+          <artifactId>doudou-http-client</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.doudou</groupId>
+          <artifactId>doudou-app</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
