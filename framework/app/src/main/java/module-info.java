@@ -1,6 +1,9 @@
 /** Assembles a running program from its settings. */
+@SuppressWarnings({"module", "exports"}) // The gateway is compiled later, and requires the same.
 module io.doudou.app {
     exports io.doudou.app;
+    exports io.doudou.app.gateway to
+            io.doudou.gateway;
 
     requires transitive io.doudou.core;
     requires transitive io.doudou.http.api;

@@ -14,6 +14,7 @@ module io.doudou.core {
     exports io.doudou.codec;
     exports io.doudou.codec.binary;
     exports io.doudou.codec.tree to
+            io.doudou.gateway,
             io.doudou.generator,
             io.doudou.http.api,
             io.doudou.management,

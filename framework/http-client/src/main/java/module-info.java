@@ -3,9 +3,11 @@
 module io.doudou.http.client {
     exports io.doudou.http.client to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.broker;
     exports io.doudou.http.socket to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.broker;
 
     requires transitive io.doudou.core;

@@ -3,6 +3,7 @@
 module io.doudou.http.engine {
     exports io.doudou.http.loop to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.broker,
             io.doudou.http.client,
             io.doudou.http.server;

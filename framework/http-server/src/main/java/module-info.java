@@ -3,6 +3,7 @@
 module io.doudou.http.server {
     exports io.doudou.http.dispatch to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.broker;
     exports io.doudou.http.overload to
             io.doudou.app,
@@ -10,7 +11,8 @@ module io.doudou.http.server {
     exports io.doudou.http.protocol to
             io.doudou.app;
     exports io.doudou.http.server to
-            io.doudou.app;
+            io.doudou.app,
+            io.doudou.gateway;
 
     requires transitive io.doudou.core;
     requires transitive org.jspecify;

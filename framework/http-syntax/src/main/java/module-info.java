@@ -12,6 +12,7 @@ module io.doudou.http.syntax {
             io.doudou.http.server;
     exports io.doudou.http.text to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.api,
             io.doudou.http.broker,
             io.doudou.http.client,
@@ -19,6 +20,7 @@ module io.doudou.http.syntax {
             io.doudou.security;
     exports io.doudou.http.wire to
             io.doudou.app,
+            io.doudou.gateway,
             io.doudou.http.client,
             io.doudou.http.server;
 

@@ -1,6 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
+import io.doudou.app.gateway.GatewayHook;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Receiver;
@@ -72,7 +73,6 @@ import java.util.random.RandomGenerator;
 @Api
 public final class Application implements AutoCloseable, ServiceClients {
 
-    private final Settings settings;
     private final ManagementExtensions managementExtensions;
     private final List<Option<?>> options;
     private final Protocols protocols;
@@ -99,6 +99,8 @@ public final class Application implements AutoCloseable, ServiceClients {
     private volatile boolean ready;
     private volatile Admission admission = Admission.open();
     private volatile LoadShedding shedding = LoadShedding.NONE;
+    private volatile Settings settings;
+    private Optional<GatewayHook> gateway = Optional.empty();
     private Optional<Tracing> tracing;
     private boolean isBrokerRequested;
     private boolean closed;
@@ -345,6 +347,10 @@ public final class Application implements AutoCloseable, ServiceClients {
         if (resource instanceof LeaseStore leases) {
             jobs.use(leases);
         }
+        if (resource instanceof GatewayHook hook) {
+            gateway = Optional.of(hook);
+            settings = hook.withDefaults(settings);
+        }
         resources.add(resource);
         tracing.flatMap(Tracing::resources).ifPresent(resource::recordSpans);
         return resource;
@@ -459,6 +465,9 @@ public final class Application implements AutoCloseable, ServiceClients {
                         served,
                         shedding,
                         credentials,
+                        gateway.isEmpty()
+                                ? null
+                                : new GatewaySetup(gateway.get(), new View().logins()),
                         ticker);
         var routes = setup.routes();
         var parts = setup.open(routes, protocols, tracing, subscriptions, random, () -> ready);

@@ -17,6 +17,8 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -37,6 +39,7 @@ import java.util.random.RandomGenerator;
  * @param mount the routes and filters of management extensions
  * @param filters those of the program
  * @param served the routes of the services, with their versions merged
+ * @param gateway null unless the application is a gateway
  */
 record ServerSetup(
         Settings settings,
@@ -49,6 +52,7 @@ record ServerSetup(
         List<Route> served,
         LoadShedding shedding,
         CallCredentials credentials,
+        @Nullable GatewaySetup gateway,
         Ticker ticker) {
 
     private static final Logger LOG = System.getLogger(Application.class.getName());
@@ -59,6 +63,9 @@ record ServerSetup(
      * @throws IllegalArgumentException when a rate limit names no route
      */
     List<Route> routes() {
+        if (gateway != null) {
+            return gateway.routes(this);
+        }
         var routes = new ArrayList<>(served);
         admission.check(routes);
         routes.addAll(mount.routes());
@@ -88,10 +95,17 @@ record ServerSetup(
                         new ServedRoutes(
                                 name, dispatcher, announced, codecs, settings, ticker, isReady);
         var incoming = new IncomingCalls(protocols, served);
-        incoming.open(dispatcher, parts.threads(), connections.broker());
+        if (gateway == null) {
+            incoming.open(dispatcher, parts.threads(), connections.broker());
+        } else {
+            gateway.open(this, parts, subscriptions);
+        }
         var server = connections.isShared() ? new NoPort() : listen(parts, inFlight);
         var transportListener = incoming.listenOnTransport(connections.callProtocols());
         var address = address(server, incoming, transportListener).withManagementPort(server);
+        if (gateway != null) {
+            address = gateway.marked(address);
+        }
         return RunningParts.of(
                 settings,
                 server,
