@@ -92,23 +92,64 @@ public record Route(
      * @param sunset the day on which it will be removed; empty: unknown
      */
     public Route deprecated(String since, String sunset) {
-        var inner =
-                handler instanceof RestrictedHandler restricted ? restricted.handler() : handler;
-        return with(new DeprecatedHandler(inner, since, sunset));
+        return with(new DeprecatedHandler(unrestricted(), since, sunset));
     }
 
-    /** Returns a copy with another handler, such as a filtered one, and the same access rule. */
+    /**
+     * Returns a copy with another handler, such as a filtered one. It has the same access rule, and
+     * stays public or idempotent.
+     */
     public Route with(Handler other) {
-        var same = access().<Handler>map(rule -> new RestrictedHandler(rule, other)).orElse(other);
+        var inner =
+                unrestricted() instanceof MarkedHandler marked
+                        ? new MarkedHandler(other, marked.isPublic(), marked.isIdempotent())
+                        : other;
+        return withRestricted(inner);
+    }
+
+    private Route withRestricted(Handler inner) {
+        var same = access().<Handler>map(rule -> new RestrictedHandler(rule, inner)).orElse(inner);
         return new Route(name, method, path, consumes, produces, procedure, same, invalidStatus);
     }
 
     /** Returns a copy with this access rule. */
     public Route allowing(Access callers) {
-        var inner = handler instanceof RestrictedHandler current ? current.handler() : handler;
-        var restricted = new RestrictedHandler(callers, inner);
+        var restricted = new RestrictedHandler(callers, unrestricted());
         return new Route(
                 name, method, path, consumes, produces, procedure, restricted, invalidStatus);
+    }
+
+    /**
+     * Returns a copy that is reachable through the gateway, like a method with {@link
+     * io.doudou.service.Public}. Its access rule stays as it is.
+     */
+    public Route asPublic() {
+        return withRestricted(new MarkedHandler(unrestricted(), true, isIdempotent()));
+    }
+
+    /** Whether it is reachable through the gateway. */
+    public boolean isPublic() {
+        return unrestricted() instanceof MarkedHandler marked && marked.isPublic();
+    }
+
+    /**
+     * Returns a copy that the gateway may retry whatever its verb, like a method with {@link
+     * io.doudou.service.Idempotent}.
+     */
+    public Route asIdempotent() {
+        return withRestricted(new MarkedHandler(unrestricted(), isPublic(), true));
+    }
+
+    /** Whether the gateway may send a request twice, by its verb or by {@link #asIdempotent}. */
+    public boolean isIdempotent() {
+        return switch (method) {
+            case "GET", "HEAD", "PUT", "DELETE", "OPTIONS" -> true;
+            default -> unrestricted() instanceof MarkedHandler marked && marked.isIdempotent();
+        };
+    }
+
+    private Handler unrestricted() {
+        return handler instanceof RestrictedHandler restricted ? restricted.handler() : handler;
     }
 
     /** Returns a copy that rejects invalid requests with this status instead of 400. */

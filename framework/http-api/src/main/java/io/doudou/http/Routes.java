@@ -101,6 +101,34 @@ public final class Routes {
     }
 
     /**
+     * Returns a copy whose present routes are all reachable through the gateway, as with {@link
+     * io.doudou.service.Public} on the interface. For interfaces that are generated.
+     */
+    public Routes asPublic() {
+        var marked = list.stream().map(Route::asPublic).toList();
+        return new Routes(service, contract, marked, resources, shapes, errors, version);
+    }
+
+    /**
+     * Returns a copy in which one more route is reachable through the gateway.
+     *
+     * @param name as shown in the route table, such as {@code SayHello}
+     * @throws IllegalArgumentException when no route has that name
+     */
+    public Routes asPublic(String name) {
+        var names = list.stream().map(Route::name).toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "%s has no route named %s: use one of %s".formatted(service, name, names));
+        }
+        var marked =
+                list.stream()
+                        .map(each -> each.name().equals(name) ? each.asPublic() : each)
+                        .toList();
+        return new Routes(service, contract, marked, resources, shapes, errors, version);
+    }
+
+    /**
      * Returns a copy that translates validation messages into the caller's language, using the
      * bundle {@code ValidationMessages}.
      */

@@ -15,6 +15,7 @@ import java.util.List;
  * @param server the server to call; empty for the service's default
  * @param invalidStatus the response status for invalid requests
  * @param remote the settings for calling a third party
+ * @param isPublic whether the gateway routes it
  */
 public record MethodSettings(
         String mediaType,
@@ -26,7 +27,8 @@ public record MethodSettings(
         List<Object> security,
         String server,
         int invalidStatus,
-        RemoteSettings remote) {
+        RemoteSettings remote,
+        boolean isPublic) {
 
     /** The default response status for invalid requests. */
     public static final int DEFAULT_INVALID_STATUS = 400;
@@ -43,7 +45,8 @@ public record MethodSettings(
                     List.of(),
                     "",
                     DEFAULT_INVALID_STATUS,
-                    RemoteSettings.NONE);
+                    RemoteSettings.NONE,
+                    false);
 
     public MethodSettings {
         tags = List.copyOf(tags);

@@ -128,7 +128,8 @@ final class MethodReader {
                 metadata.security(method),
                 annotations.text(method, SERVER).orElse(""),
                 invalidStatus(method, service),
-                RemoteSettingsReader.read(annotations, method));
+                RemoteSettingsReader.read(annotations, method),
+                PublicMethods.isPublic(annotations, method, service));
     }
 
     private Optional<String> since(Element element) {

@@ -178,6 +178,12 @@ final class RoutesWriter {
         if (settings.invalidStatus() != MethodSettings.DEFAULT_INVALID_STATUS) {
             route.add(".refusing($L)", settings.invalidStatus());
         }
+        if (settings.isPublic()) {
+            route.add(".asPublic()");
+            if (method.idempotent() && !method.verb().isIdempotent()) {
+                route.add(".asIdempotent()");
+            }
+        }
         route.add(accessRule(method.accessRule()));
         if (method.returnsRaw() || method.returnsCustomJson() || method.returnsXml()) {
             return route.add(".producing($T.ANY)", ModuleClasses.MEDIA_TYPE).build();

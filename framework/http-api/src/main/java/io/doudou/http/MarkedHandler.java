@@ -1,0 +1,13 @@
+package io.doudou.http;
+
+/**
+ * The handler of a route, with the marks that the gateway needs. It is directly inside of the
+ * {@link RestrictedHandler}, if the route has one.
+ */
+record MarkedHandler(Handler handler, boolean isPublic, boolean isIdempotent) implements Handler {
+
+    @Override
+    public Response handle(Request request) throws Exception {
+        return handler.handle(request);
+    }
+}
