@@ -5,6 +5,7 @@ module io.doudou.management {
     exports io.doudou.management;
 
     requires transitive io.doudou.http;
+    requires static java.sql;
     requires io.prometheus.writer.text;
     requires io.prometheus.metrics.instrumentation.jvm;
     requires io.prometheus.metrics.model;

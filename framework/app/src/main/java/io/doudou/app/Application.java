@@ -23,6 +23,7 @@ import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.LogLevels;
 import io.doudou.http.LoginScheme;
+import io.doudou.http.NodeRecorder;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
@@ -83,6 +84,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final RandomGenerator random = new Random();
     private final Connections connections;
     private final CallCredentials credentials;
+    private final Observers observers;
     private final Subscriptions subscriptions = new Subscriptions();
     private final List<Routes> services = new ArrayList<>();
     private final List<Filter> filters = new ArrayList<>();
@@ -101,7 +103,6 @@ public final class Application implements AutoCloseable, ServiceClients {
     private volatile LoadShedding shedding = LoadShedding.NONE;
     private volatile Settings settings;
     private Optional<GatewayHook> gateway = Optional.empty();
-    private Optional<Tracing> tracing;
     private boolean isBrokerRequested;
     private boolean closed;
 
@@ -117,7 +118,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.protocols = plugins.protocols(settings);
         this.launch = launch;
         this.ticker = ticker;
-        this.tracing = plugins.tracing();
+        this.observers = new Observers(plugins, settings, ticker);
         this.credentials = new CallCredentials(settings, Thread.currentThread());
         this.connections =
                 backbone == null
@@ -125,7 +126,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                                 settings, plugins, protocols, this::advertised, random, ticker)
                         : Connections.onBackbone(
                                 backbone, settings, plugins, protocols, random, ticker);
-        tracing.ifPresent(connections.clients().filters()::trace);
+        observers.tracing().ifPresent(connections.clients().filters()::trace);
     }
 
     /**
@@ -212,6 +213,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application serve(Routes routes) {
         checkNotStarted();
         services.add(routes);
+        observers.noteService(routes);
         return this;
     }
 
@@ -283,9 +285,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             throw new IllegalStateException(
                     "call tracing() before broker(), or messages would not be traced");
         }
-        tracing = Optional.of(recorder);
-        connections.clients().filters().trace(recorder);
-        recorder.resources().ifPresent(resources::recordSpans);
+        observers.exportTo(recorder, connections.clients().filters(), resources);
         return this;
     }
 
@@ -296,6 +296,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application subscribe(Listeners listeners) {
         checkNotStarted();
         subscriptions.add(listeners);
+        observers.noteListeners(listeners);
         return this;
     }
 
@@ -352,7 +353,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             settings = hook.withDefaults(settings);
         }
         resources.add(resource);
-        tracing.flatMap(Tracing::resources).ifPresent(resource::recordSpans);
+        observers.tracing().flatMap(Tracing::resources).ifPresent(resource::recordSpans);
         return resource;
     }
 
@@ -364,7 +365,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application job(Job job) {
         checkNotStarted();
-        jobs.add(job);
+        jobs.add(observers.recorded(job));
         return this;
     }
 
@@ -382,7 +383,9 @@ public final class Application implements AutoCloseable, ServiceClients {
     /** Returns the broker selected by {@code GDD_BROKER}, for generated publishers. */
     public Broker broker() {
         isBrokerRequested = true;
-        return tracing.<Broker>map(
+        return observers
+                .tracing()
+                .<Broker>map(
                         recorder -> new TracedBroker(recorder, brokerName(), connections.broker()))
                 .orElse(connections.broker());
     }
@@ -412,6 +415,7 @@ public final class Application implements AutoCloseable, ServiceClients {
 
     private ServiceClient client(String name, Supplier<Client> client) {
         credentials.noteClient(name);
+        observers.noteClient(name);
         return new TypedClient(
                 server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
                 settings.get(ClientOptions.TIMEOUT),
@@ -423,7 +427,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private Client clientOf(String name) {
         var parts = running;
         var local = parts == null ? null : parts.clients().get(name);
-        return local == null ? connections.clients().client(name) : local;
+        return local == null ? connections.clients().client(name) : observers.recorded(name, local);
     }
 
     /**
@@ -449,6 +453,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             services.replaceAll(routes -> routes.allowing(defaultAccess));
         }
         services.replaceAll(Routes::inChosenEncoding);
+        observers.start(services, settings);
         var mount =
                 managementExtensions.mount(new View(), live.isEmpty() && !connections.isShared());
         var served = Versions.merged(services);
@@ -470,7 +475,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                                 : new GatewaySetup(gateway.get(), new View().logins()),
                         ticker);
         var routes = setup.routes();
-        var parts = setup.open(routes, protocols, tracing, subscriptions, random, () -> ready);
+        var parts = setup.open(routes, protocols, observers, subscriptions, random, () -> ready);
         running = parts;
         // A new queue would miss the events of the first requests.
         ready = subscriptions.isEmpty();
@@ -616,7 +621,13 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     /** The view of the application that management extensions get. */
-    private final class View implements Surface.Mounted {
+    private final class View implements Surface.Mounted, NodeRecorder.Holder {
+
+        @Override
+        public Optional<NodeRecorder> recorder() {
+            return observers.recorder();
+        }
+
         @Override
         public Settings settings() {
             return settings;

@@ -1,14 +1,18 @@
 package io.doudou.app;
 
 import io.doudou.http.Filter;
+import io.doudou.http.NodeRecorder;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
 import io.doudou.option.Option;
+import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
@@ -18,6 +22,16 @@ record ManagementExtensions(List<Surface> all) {
     static ManagementExtensions find() {
         var found = ServiceLoader.load(Surface.class, Surface.class.getClassLoader()).stream();
         return new ManagementExtensions(found.map(ServiceLoader.Provider::get).toList());
+    }
+
+    /** The recorder of the first extension that has one. */
+    Optional<NodeRecorder> recorder(Settings settings, Ticker ticker) {
+        for (var extension : all) {
+            if (extension instanceof NodeRecorder.Source source) {
+                return source.recorder(settings, ticker);
+            }
+        }
+        return Optional.empty();
     }
 
     List<Option<?>> options() {

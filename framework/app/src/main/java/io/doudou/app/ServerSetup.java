@@ -4,7 +4,6 @@ import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
-import io.doudou.http.Tracing;
 import io.doudou.http.dispatch.Admission;
 import io.doudou.http.dispatch.ErrorForms;
 import io.doudou.http.dispatch.FilterSettings;
@@ -81,12 +80,12 @@ record ServerSetup(
     RunningParts open(
             List<Route> routes,
             Protocols protocols,
-            Optional<Tracing> tracing,
+            Observers observers,
             Subscriptions subscriptions,
             RandomGenerator random,
             BooleanSupplier isReady) {
         var inFlight = new InFlight();
-        var parts = ServerParts.of(settings, ticker, routes, filterSettings(tracing, inFlight));
+        var parts = ServerParts.of(settings, ticker, routes, filterSettings(observers, inFlight));
         var dispatcher = parts.dispatcher();
         var announced = announced();
         var codecs = connections.codecs();
@@ -118,14 +117,17 @@ record ServerSetup(
                 ticker);
     }
 
-    private FilterSettings filterSettings(Optional<Tracing> tracing, InFlight inFlight) {
+    private FilterSettings filterSettings(Observers observers, InFlight inFlight) {
         var outer = new ArrayList<>(mount.around());
         live.ifPresent(port -> outer.addFirst(route -> inFlight));
         var untraced = Set.copyOf(mount.routes());
         return new FilterSettings(
                 outer,
                 filters,
-                route -> tracing.filter(recorder -> !untraced.contains(route)),
+                route ->
+                        observers.tracing().isEmpty() || untraced.contains(route)
+                                ? Optional.empty()
+                                : observers.of(route),
                 admission,
                 ErrorForms.of(services),
                 shedding);

@@ -3,9 +3,11 @@ package io.doudou.app;
 import io.doudou.broker.Broker;
 import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
+import io.doudou.broker.PublisherAware;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
+import io.doudou.http.NodeRecorder;
 import io.doudou.http.Tracing;
 import io.doudou.task.WorkerStatus;
 
@@ -18,7 +20,14 @@ import java.util.Optional;
  *
  * @param name of the broker in settings
  */
-record TracedBroker(Tracing tracing, String name, Broker broker) implements Broker {
+record TracedBroker(Tracing tracing, String name, Broker broker) implements Broker, PublisherAware {
+
+    @Override
+    public void notePublisher(String topic) {
+        if (tracing instanceof NodeRecorder recorder) {
+            recorder.notePublisher(topic);
+        }
+    }
 
     @Override
     public void publish(String topic, Message message) {
@@ -32,9 +41,15 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
 
     @Override
     public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+        var own =
+                tracing instanceof NodeRecorder recorder
+                        ? new TracedBroker(
+                                recorder.deliveries(topic, terms.queue(), receiver), name, broker)
+                        : this;
         return broker.subscribe(
                 topic,
-                delivery -> deliver(new Tracing.Delivered(name, delivery, terms.queue()), receiver),
+                delivery ->
+                        own.deliver(new Tracing.Delivered(name, delivery, terms.queue()), receiver),
                 terms);
     }
 

@@ -2,6 +2,7 @@ package io.doudou.broker;
 
 import io.doudou.api.Api;
 import io.doudou.call.CallScope;
+import io.doudou.call.RecordedStep;
 
 import org.jspecify.annotations.Nullable;
 
@@ -199,7 +200,7 @@ public final class Message {
 
     /** Returns a copy with the metadata of a call added; existing headers are kept. */
     public Message sentIn(CallScope scope) {
-        return scope.equals(CallScope.NONE)
+        return scope.equals(CallScope.NONE) && RecordedStep.of(scope) == null
                 ? (source == Source.UNKNOWN ? this : new Message(this, Source.UNKNOWN))
                 : new Message(MessageScopeHeaders.write(scope, copyHeaders(header)), body);
     }

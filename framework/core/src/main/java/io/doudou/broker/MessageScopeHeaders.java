@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.RecordedStep;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class MessageScopeHeaders {
                     "content-encoding",
                     "content-length",
                     "content-type",
+                    "doudou-trace",
                     "host",
                     "local",
                     "message-key",
@@ -64,6 +66,11 @@ final class MessageScopeHeaders {
             var names = names(header.getOrDefault(METADATA, ""));
             scope.metadata().keySet().forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
             header.put(METADATA, String.join(",", names));
+        }
+        var step = RecordedStep.of(scope);
+        if (step != null) {
+            // A message that is published again belongs to the step that does so.
+            header.put(RecordedStep.HEADER, Message.clean(step.header()));
         }
         scope.traceParent().ifPresent(value -> header.putIfAbsent(TRACE_PARENT, value));
         scope.traceState().ifPresent(value -> header.putIfAbsent(TRACE_STATE, value));
@@ -88,12 +95,15 @@ final class MessageScopeHeaders {
                 metadata.put(name, field.getValue());
             }
         }
-        return new CallScope(
-                header.getOrDefault(REQUEST_ID, ""),
-                OptionalLong.empty(),
-                Optional.ofNullable(header.get(TRACE_PARENT)),
-                Optional.ofNullable(header.get(TRACE_STATE)),
-                Map.copyOf(metadata));
+        var scope =
+                new CallScope(
+                        header.getOrDefault(REQUEST_ID, ""),
+                        OptionalLong.empty(),
+                        Optional.ofNullable(header.get(TRACE_PARENT)),
+                        Optional.ofNullable(header.get(TRACE_STATE)),
+                        Map.copyOf(metadata));
+        var step = header.get(RecordedStep.HEADER);
+        return step == null ? scope : new RecordedStep.Received(step).in(scope);
     }
 
     /** Tells by the name of a header whether the publisher can have sent it as metadata. */

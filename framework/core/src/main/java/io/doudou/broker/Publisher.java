@@ -34,6 +34,7 @@ public interface Publisher<T> {
      */
     static <T> Publisher<T> json(
             Broker broker, String topic, JsonCodec<T> codec, Function<T, @Nullable Object> key) {
+        PublisherAware.tell(broker, topic);
         return event -> {
             var message =
                     Message.of(JsonWriter.write(codec, event))
@@ -51,6 +52,7 @@ public interface Publisher<T> {
      */
     static <T> Publisher<T> encoded(
             Broker broker, String topic, JsonCodec<T> codec, Codec encoding, MessageShape shape) {
+        PublisherAware.tell(broker, topic);
         return event ->
                 broker.publish(
                         topic,

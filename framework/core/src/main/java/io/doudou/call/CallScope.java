@@ -114,7 +114,9 @@ public record CallScope(
         more.remove(name);
         more.put(name, value);
         var scope = new CallScope(requestId, deadlineNanos, traceParent, traceState, more);
-        return hasCaller() ? scope.with(caller()) : scope;
+        var called = hasCaller() ? scope.with(caller()) : scope;
+        var step = RecordedStep.of(this);
+        return step == null ? called : step.in(called);
     }
 
     /** The authenticated caller; {@link Caller#UNKNOWN} for an anonymous call. */
@@ -127,7 +129,7 @@ public record CallScope(
      * events do; a thread that has inherited no scope does not.
      */
     public boolean hasCaller() {
-        return metadata instanceof MetadataWithCaller;
+        return MetadataWithCaller.hasCaller(metadata);
     }
 
     /** Returns a copy with another caller. */
@@ -135,7 +137,7 @@ public record CallScope(
         if (hasCaller() && caller() == other) {
             return this;
         }
-        var called = new MetadataWithCaller(MetadataWithCaller.of(metadata), other);
+        var called = MetadataWithCaller.with(metadata, other);
         return new CallScope(requestId, deadlineNanos, traceParent, traceState, called);
     }
 

@@ -1,33 +1,58 @@
 package io.doudou.call;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.AbstractMap;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * The metadata map of a {@link CallScope}, with the caller attached. Programs build new scopes from
- * the record components of another, for their own threads for example, so the caller has to travel
- * inside one of the components. As a map, and when sent, it contains only the metadata.
+ * The metadata map of a {@link CallScope}, with the caller and the recorded step attached. Programs
+ * build new scopes from the record components of another, for their own threads for example, so
+ * these have to travel inside one of the components. As a map, and when sent, it contains only the
+ * metadata.
  */
 final class MetadataWithCaller extends AbstractMap<String, String> {
 
     private final Map<String, String> metadata;
-    private final Caller caller;
+    private final @Nullable Caller caller;
+    private final @Nullable RecordedStep step;
 
     /**
      * @param metadata must not change
      */
-    MetadataWithCaller(Map<String, String> metadata, Caller caller) {
+    private MetadataWithCaller(
+            Map<String, String> metadata, @Nullable Caller caller, @Nullable RecordedStep step) {
         this.metadata = metadata;
         this.caller = caller;
+        this.step = step;
+    }
+
+    static Map<String, String> with(Map<String, String> metadata, Caller caller) {
+        return new MetadataWithCaller(of(metadata), caller, stepOf(metadata));
+    }
+
+    static Map<String, String> with(Map<String, String> metadata, RecordedStep step) {
+        var caller = metadata instanceof MetadataWithCaller called ? called.caller : null;
+        return new MetadataWithCaller(of(metadata), caller, step);
+    }
+
+    static boolean hasCaller(Map<String, String> metadata) {
+        return metadata instanceof MetadataWithCaller called && called.caller != null;
+    }
+
+    static @Nullable RecordedStep stepOf(Map<String, String> metadata) {
+        return metadata instanceof MetadataWithCaller called ? called.step : null;
     }
 
     static Caller callerOf(Map<String, String> metadata) {
-        return metadata instanceof MetadataWithCaller called ? called.caller : Caller.UNKNOWN;
+        return metadata instanceof MetadataWithCaller called && called.caller != null
+                ? called.caller
+                : Caller.UNKNOWN;
     }
 
-    /** Returns the metadata without the caller. */
-    static Map<String, String> of(Map<String, String> metadata) {
+    /** Returns the metadata without what is attached. */
+    private static Map<String, String> of(Map<String, String> metadata) {
         return metadata instanceof MetadataWithCaller called ? called.metadata : metadata;
     }
 

@@ -28,7 +28,8 @@ record CronSchedule(
         BitSet months,
         BitSet weekdays,
         boolean anyDay,
-        ZoneId zone)
+        ZoneId zone,
+        String expression)
         implements Schedule {
 
     /** From one 29 February to the next it can be 8 years, as around the year 2100. */
@@ -71,11 +72,17 @@ record CronSchedule(
                         new CronField("month", 1, 12, MONTHS).parse(fields[3]),
                         weekdays,
                         !fields[2].startsWith("*") && !fields[4].startsWith("*"),
-                        zone);
+                        zone,
+                        expression.strip());
         if (!schedule.everFires()) {
             throw new IllegalArgumentException("the time \"" + expression + "\" never comes");
         }
         return schedule;
+    }
+
+    @Override
+    public String toString() {
+        return expression;
     }
 
     private static String[] fields(String expression) {

@@ -29,7 +29,7 @@ public interface Schedule {
             throw new IllegalArgumentException(
                     "the interval of a job must be positive: " + Durations.format(interval));
         }
-        return moment -> Optional.of(moment.plus(interval));
+        return new IntervalSchedule(interval);
     }
 
     /**

@@ -27,6 +27,7 @@ public final class CallMetadata {
         "Content-Encoding",
         "Content-Length",
         "Content-Type",
+        "Doudou-Trace",
         "Expect",
         "Host",
         "Keep-Alive",

@@ -3,6 +3,7 @@ package io.doudou.data;
 import com.zaxxer.hikari.HikariConfig;
 
 import io.doudou.api.Api;
+import io.doudou.call.DatabaseSpans;
 import io.doudou.call.SpanRecorder;
 import io.doudou.figure.Figure;
 import io.doudou.health.Check;
@@ -297,7 +298,11 @@ public final class Database implements Resource {
     /** Records a tracing span for each statement from now on. */
     @Override
     public void recordSpans(SpanRecorder recorder) {
-        addListener(new StatementSpans(dialect, recorder));
+        var own =
+                recorder instanceof DatabaseSpans named
+                        ? named.of(address.toString().replaceFirst("^jdbc:", ""))
+                        : recorder;
+        addListener(new StatementSpans(dialect, own));
     }
 
     private synchronized void addListener(StatementListener added) {

@@ -36,7 +36,7 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
 
     private String text(Execution execution) {
         var sql = execution.sql().strip();
-        var shown = shortened(showsValues ? sql : SqlInspector.masked(sql, dialect), SQL_CHARS_MAX);
+        var shown = shortened(showsValues ? sql : SqlMask.of(sql, dialect), SQL_CHARS_MAX);
         return showsValues && !execution.parameters().isEmpty()
                 ? shown + " with " + values(execution.parameters())
                 : shown;

@@ -52,6 +52,7 @@ record Log4j(LoggerContext context) {
     /** Without a configuration Log4j writes errors to an appender with a number in its name. */
     private static boolean isFallbackAppender(Appender appender) {
         return appender instanceof HandlerAppender
+                || appender instanceof StepAppender
                 || (appender instanceof ConsoleAppender
                         && appender.getName().startsWith("DefaultConsole"));
     }
@@ -66,14 +67,28 @@ record Log4j(LoggerContext context) {
         var appender = new HandlerAppender("doudou-" + root.getAppenders().size(), handler);
         appender.start();
         root.addAppender(appender, null, null);
+        recordSteps();
         context.updateLoggers();
+    }
+
+    private void recordSteps() {
+        if (!root().getAppenders().containsKey(StepAppender.NAME)) {
+            var steps = new StepAppender();
+            steps.start();
+            root().addAppender(steps, null, null);
+        }
     }
 
     void writeAll() {
         var levels = new LevelCopies();
         levels.copy(context.getConfiguration());
         // Log4j reports both new configurations and changed levels to this listener.
-        context.addPropertyChangeListener(change -> levels.copy(context.getConfiguration()));
+        context.addPropertyChangeListener(
+                change -> {
+                    levels.copy(context.getConfiguration());
+                    recordSteps();
+                });
+        recordSteps();
     }
 
     void write(LogRecord line, Map<String, String> call) {

@@ -53,7 +53,9 @@ record Logback(LoggerContext context) {
     }
 
     private static boolean isFallbackAppender(Appender<ILoggingEvent> appender) {
-        return appender instanceof HandlerAppender || FALLBACK.equals(appender.getName());
+        return appender instanceof HandlerAppender
+                || appender instanceof StepAppender
+                || FALLBACK.equals(appender.getName());
     }
 
     void writeTo(Handler handler) {
@@ -62,6 +64,17 @@ record Logback(LoggerContext context) {
         appender.setContext(context);
         appender.start();
         root().addAppender(appender);
+        recordSteps();
+    }
+
+    private void recordSteps() {
+        if (root().getAppender(StepAppender.NAME) == null) {
+            var steps = new StepAppender();
+            steps.setName(StepAppender.NAME);
+            steps.setContext(context);
+            steps.start();
+            root().addAppender(steps);
+        }
     }
 
     void writeAll() {
@@ -73,6 +86,7 @@ record Logback(LoggerContext context) {
         calls.setContext(context);
         calls.start();
         context.addTurboFilter(calls);
+        recordSteps();
     }
 
     void write(LogRecord line, Map<String, String> call) {

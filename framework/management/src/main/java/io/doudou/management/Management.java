@@ -5,9 +5,12 @@ import io.doudou.http.Access;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.MediaType;
+import io.doudou.http.NodeRecorder;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
+import io.doudou.management.recording.Recorder;
 import io.doudou.option.Option;
+import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
  * endpoints also if the application has checks. Found through the service loader. Thread-safe.
  */
 @Internal
-public final class Management implements Surface {
+public final class Management implements Surface, NodeRecorder.Source {
 
     /** The paths of go-doudou, so that links and scrapers keep working. */
     private static final String BASE = "/go-doudou";
@@ -44,6 +47,13 @@ public final class Management implements Surface {
     @Override
     public List<Option<?>> options() {
         return ManagementOptions.ALL;
+    }
+
+    @Override
+    public Optional<NodeRecorder> recorder(Settings settings, Ticker clock) {
+        return settings.get(ManagementOptions.ENABLE) && settings.get(ManagementOptions.RECORD)
+                ? Optional.of(new Recorder(settings, clock))
+                : Optional.empty();
     }
 
     @Override

@@ -40,8 +40,15 @@ public final class ManagementOptions {
      */
     public static final Option<String> ROLE = Option.text("GDD_MANAGE_ROLE", "");
 
+    /**
+     * Records traces and the traffic between services for the console, and the metrics of calls,
+     * where {@code GDD_MANAGE_ENABLE} is true. Turn it off to save up to 16 MB and a few percent of
+     * processor time.
+     */
+    public static final Option<Boolean> RECORD = Option.flag("GDD_MANAGE_RECORD", true);
+
     /** All options of this module. */
-    public static final List<Option<?>> ALL = List.of(ENABLE, PORT, USER, PASS, ROLE);
+    public static final List<Option<?>> ALL = List.of(ENABLE, PORT, USER, PASS, ROLE, RECORD);
 
     private ManagementOptions() {}
 

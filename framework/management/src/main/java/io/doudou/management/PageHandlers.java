@@ -6,6 +6,7 @@ import io.doudou.http.Handler;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.Surface;
+import io.doudou.management.recording.Recording;
 import io.doudou.time.Ticker;
 
 import java.util.EnumMap;
@@ -27,7 +28,12 @@ final class PageHandlers {
         this.application = application;
         this.documents = new Documents(application);
         this.prometheus =
-                new Prometheus(metrics, registryView, application::workers, application::figures);
+                new Prometheus(
+                        metrics,
+                        Recording.of(application)::calls,
+                        registryView,
+                        application::workers,
+                        application::figures);
         this.registry = new RegistryPage(registryView, application::ready, ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);

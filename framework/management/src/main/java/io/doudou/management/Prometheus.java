@@ -9,6 +9,7 @@ import io.doudou.figure.Figure;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.management.recording.CallTotals;
 import io.doudou.registry.Roster;
 import io.doudou.task.WorkerStatus;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -35,6 +36,7 @@ final class Prometheus implements Handler {
     private static final Logger LOG = System.getLogger(Prometheus.class.getName());
 
     private final RequestMetrics requests;
+    private final Supplier<List<CallTotals>> calls;
     private final Roster registryView;
     private final Supplier<List<WorkerStatus>> workers;
     private final Supplier<List<Figure>> figures;
@@ -45,10 +47,12 @@ final class Prometheus implements Handler {
 
     Prometheus(
             RequestMetrics requests,
+            Supplier<List<CallTotals>> calls,
             Roster registryView,
             Supplier<List<WorkerStatus>> workers,
             Supplier<List<Figure>> figures) {
         this.requests = requests;
+        this.calls = calls;
         this.registryView = registryView;
         this.workers = workers;
         this.figures = figures;
@@ -59,6 +63,7 @@ final class Prometheus implements Handler {
         registerJvm();
         var out = new ByteArrayOutputStream();
         out.writeBytes(requestText().getBytes(UTF_8));
+        out.writeBytes(callText().getBytes(UTF_8));
         out.writeBytes(registryText().getBytes(UTF_8));
         out.writeBytes(MetricsText.of(WorkerStatus.figures(workers.get())).getBytes(UTF_8));
         out.writeBytes(MetricsText.of(figures.get()).getBytes(UTF_8));
@@ -102,21 +107,51 @@ final class Prometheus implements Handler {
         }
         head(text, "http_response_time_seconds", "histogram", "Response time by route.");
         for (var timing : timings) {
-            histogram(text, timing);
+            histogram(
+                    text,
+                    "http_response_time_seconds",
+                    labels(timing),
+                    timing.buckets(),
+                    timing.seconds());
         }
         return text.toString();
     }
 
-    private static void histogram(StringBuilder text, RequestMetrics.Timing timing) {
-        var labels = labels(timing);
-        for (int i = 0; i < timing.buckets().size(); i++) {
-            var bound = i < RequestMetrics.BUCKET_SECONDS.length ? bound(i) : "+Inf";
-            var ofBucket = labels + ",le=\"" + bound + "\"";
-            line(text, "http_response_time_seconds_bucket", ofBucket, timing.buckets().get(i));
+    private String callText() {
+        var text = new StringBuilder();
+        var all = calls.get();
+        if (all.isEmpty()) {
+            return "";
         }
-        text.append("http_response_time_seconds_sum{").append(labels).append("} ");
-        text.append(timing.seconds()).append('\n');
-        line(text, "http_response_time_seconds_count", labels, timing.count());
+        head(text, "doudou_calls_total", "counter", "Attempts of calls to other services.");
+        for (var call : all) {
+            for (var status : call.statuses().entrySet()) {
+                var labels = labels(call) + ",status=\"" + status.getKey() + "\"";
+                line(text, "doudou_calls_total", labels, status.getValue());
+            }
+        }
+        var name = "doudou_call_duration_seconds";
+        head(text, name, "histogram", "Time until the response to an attempt of a call begins.");
+        all.forEach(call -> histogram(text, name, labels(call), call.buckets(), call.seconds()));
+        return text.toString();
+    }
+
+    private static String labels(CallTotals call) {
+        return "service=%s,target=%s,method=%s"
+                .formatted(
+                        MetricsText.quoted(call.service()),
+                        MetricsText.quoted(call.target()),
+                        MetricsText.quoted(call.method()));
+    }
+
+    private static void histogram(
+            StringBuilder text, String name, String labels, List<Long> buckets, double seconds) {
+        for (int i = 0; i < buckets.size(); i++) {
+            var bound = i < RequestMetrics.BUCKET_SECONDS.length ? bound(i) : "+Inf";
+            line(text, name + "_bucket", labels + ",le=\"" + bound + "\"", buckets.get(i));
+        }
+        text.append(name).append("_sum{").append(labels).append("} ").append(seconds).append('\n');
+        line(text, name + "_count", labels, buckets.getLast());
     }
 
     /** A bucket bound as Go writes it: {@code 1} and not {@code 1.0}. */

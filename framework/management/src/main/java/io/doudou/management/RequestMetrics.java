@@ -4,6 +4,7 @@ import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.management.recording.CallTotals;
 import io.doudou.time.Ticker;
 
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
 final class RequestMetrics {
 
     /** Upper bounds in seconds, as in Go's client library. */
-    static final double[] BUCKET_SECONDS = {.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10};
+    static final double[] BUCKET_SECONDS =
+            CallTotals.BUCKET_SECONDS.stream().mapToDouble(Double::doubleValue).toArray();
 
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int STATUS_MAX = 599;

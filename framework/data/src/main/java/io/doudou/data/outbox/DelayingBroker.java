@@ -2,6 +2,7 @@ package io.doudou.data.outbox;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
+import io.doudou.broker.PublisherAware;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
@@ -14,7 +15,12 @@ import java.util.function.Supplier;
  *
  * @param due is asked once for each event
  */
-record DelayingBroker(Outbox outbox, Supplier<Instant> due) implements Broker {
+record DelayingBroker(Outbox outbox, Supplier<Instant> due) implements Broker, PublisherAware {
+
+    @Override
+    public void notePublisher(String topic) {
+        outbox.notePublisher(topic);
+    }
 
     @Override
     public void publish(String topic, Message message) {

@@ -3,6 +3,7 @@ package io.doudou.data.outbox;
 import io.doudou.api.Api;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
+import io.doudou.broker.PublisherAware;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
@@ -53,7 +54,7 @@ import java.util.stream.Stream;
  * database until each queue has handled it, and so do its dead letters; see {@link #queues}.
  */
 @Api
-public final class Outbox implements Broker, Resource, StoredQueue.Keeper {
+public final class Outbox implements Broker, Resource, StoredQueue.Keeper, PublisherAware {
 
     private static final Logger LOG = System.getLogger(Outbox.class.getName());
 
@@ -227,6 +228,12 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper {
 
     private Collection<OutboxQueue> knownQueues() {
         return queues.map(OutboxQueues::known).orElse(List.of());
+    }
+
+    /** For the framework, which shows publishers in the console. */
+    @Override
+    public void notePublisher(String topic) {
+        PublisherAware.tell(broker, topic);
     }
 
     /** Subscribes directly to the underlying broker. */

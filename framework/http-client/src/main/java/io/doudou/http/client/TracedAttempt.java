@@ -17,9 +17,10 @@ final class TracedAttempt {
     private TracedAttempt() {}
 
     static NodeResponse run(Tracing tracing, Attempt attempt, Supplier<NodeResponse> next) {
+        var outer = CallScope.current();
         var span = tracing.begin(new Tracing.Asked(attempt));
         try {
-            return recordResponse(span.call(() -> sendWithTrace(attempt, next)), span);
+            return recordResponse(span.call(() -> sendWithTrace(attempt, outer, next)), span);
         } catch (RuntimeException | Error failure) {
             try (span) {
                 span.failed(failure);
@@ -28,8 +29,12 @@ final class TracedAttempt {
         }
     }
 
-    private static NodeResponse sendWithTrace(Attempt attempt, Supplier<NodeResponse> next) {
-        ScopeHeaders.replaceTrace(CallScope.current(), attempt.request().headers());
+    private static NodeResponse sendWithTrace(
+            Attempt attempt, CallScope outer, Supplier<NodeResponse> next) {
+        var scope = CallScope.current();
+        if (!scope.equals(outer)) {
+            ScopeHeaders.replaceTrace(scope, attempt.request().headers());
+        }
         return next.get();
     }
 

@@ -2,6 +2,7 @@ package io.doudou.http.filter;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.RecordedStep;
 import io.doudou.http.FieldList;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
@@ -34,10 +35,11 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         var headers = FieldList.of(request.headers());
-        // An in-process call keeps its caller.
+        // An in-process call keeps its caller and its trace.
         var isInProcess = request.remoteAddress().equals(MEMORY);
         var scope = scope(headers).with(isInProcess ? Caller.current() : Caller.UNKNOWN);
-        var response = scope.call(() -> next.handle(request));
+        var step = isInProcess ? RecordedStep.of(CallScope.current()) : null;
+        var response = (step == null ? scope : step.in(scope)).call(() -> next.handle(request));
         return response.with(HeaderNames.REQUEST_ID, scope.requestId());
     }
 

@@ -40,6 +40,7 @@ public final class HeaderNames {
         "Accept-Language",
         "Authorization",
         "Cache-Control",
+        "Doudou-Trace",
         "If-Modified-Since",
         "If-None-Match",
         "Pragma",

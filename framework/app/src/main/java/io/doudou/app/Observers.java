@@ -1,0 +1,97 @@
+package io.doudou.app;
+
+import io.doudou.broker.Listeners;
+import io.doudou.http.NodeRecorder;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.http.Tracing;
+import io.doudou.http.client.CallFilters;
+import io.doudou.http.client.Client;
+import io.doudou.job.Job;
+import io.doudou.logging.StepLog;
+import io.doudou.option.Settings;
+import io.doudou.process.Resources;
+import io.doudou.time.Ticker;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The observers of an application's work: the tracing that exports spans, and the recorder of the
+ * console. Either may be missing. Set up by one thread.
+ */
+final class Observers {
+
+    private final Optional<NodeRecorder> recorder;
+    private volatile Optional<Tracing> tracing;
+
+    Observers(Plugins plugins, Settings settings, Ticker ticker) {
+        this.recorder = plugins.managementExtensions().recorder(settings, ticker);
+        this.tracing = plugins.tracing();
+        if (recorder.isPresent()) {
+            StepLog.install();
+            tracing.ifPresent(recorder.get()::exportTo);
+            tracing = Optional.of(recorder.get());
+        }
+    }
+
+    Optional<NodeRecorder> recorder() {
+        return recorder;
+    }
+
+    /** The tracing that reaches both. */
+    Optional<Tracing> tracing() {
+        return tracing;
+    }
+
+    /** Replaces the tracing that exports. */
+    void exportTo(Tracing exporter, CallFilters calls, Resources resources) {
+        if (recorder.isPresent()) {
+            recorder.get().exportTo(exporter);
+        } else {
+            tracing = Optional.of(exporter);
+            calls.trace(exporter);
+            exporter.resources().ifPresent(resources::recordSpans);
+        }
+    }
+
+    void noteService(Routes routes) {
+        if (recorder.isPresent()) {
+            recorder.get().noteService(routes.service());
+        }
+    }
+
+    void noteClient(String service) {
+        if (recorder.isPresent()) {
+            recorder.get().noteClient(service);
+        }
+    }
+
+    void noteListeners(Listeners listeners) {
+        if (recorder.isPresent()) {
+            listeners.list().forEach(each -> recorder.get().noteReceiver(each.receiver()));
+        }
+    }
+
+    Job recorded(Job job) {
+        return recorder.isPresent() ? recorder.get().recorded(job) : job;
+    }
+
+    void start(List<Routes> services, Settings settings) {
+        if (recorder.isPresent()) {
+            recorder.get().start(services, settings.get(ApplicationOptions.SERVICE_NAME));
+        }
+    }
+
+    /** The tracing of the requests of a route. */
+    Optional<Tracing> of(Route route) {
+        return recorder.isPresent() ? Optional.of(recorder.get().requests(route)) : tracing;
+    }
+
+    /** The client of a service of this process, with spans if they are recorded. */
+    Client recorded(String service, Client inProcess) {
+        return recorder.isPresent()
+                ? new RecordedInProcessClient(recorder.get(), service, inProcess)
+                : inProcess;
+    }
+}

@@ -1,0 +1,364 @@
+package io.doudou.management.recording;
+
+import io.doudou.call.CallScope;
+import io.doudou.call.RecordedStep;
+import io.doudou.call.SpanRecorder;
+import io.doudou.fault.Cancelled;
+import io.doudou.fault.Fault;
+import io.doudou.http.Tracing;
+import io.doudou.management.recording.Span.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * A span while it runs, and its compact form afterwards. Ids become text only when they are read.
+ * Thread-safe: the lock of its part guards what changes, and nothing does once it has ended.
+ */
+final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
+
+    static final int LOG_CHARS_MAX = 1000;
+
+    private static final int OWN_BYTES = 144;
+    private static final int LOG_BYTES = 64;
+    private static final int SITE_BYTES = 64 + 4 * (48 + 2 * Texts.NAME_CHARS_MAX);
+
+    /** A part that is nearly full still takes steps of this duration. */
+    private static final long NOTABLE_NANOS = Duration.ofMillis(10).toNanos();
+
+    /** Lines of the framework quote paths and values, and repeat what the spans say. */
+    private static final String FRAMEWORK_LOGGERS = "io.doudou.";
+
+    final Recorder recorder;
+    final TracePart part;
+    final Site site;
+    final long id;
+    final long parentId;
+    final long startNanos;
+
+    // Set before other threads see the span.
+    String node = "";
+    int attempt;
+
+    /** The SQL of a statement, or the queue of a delivery. */
+    String detail = "";
+
+    /** The trace id of the export, if it is another one. */
+    String exportedTraceId = "";
+
+    /** The span of the part that ended before this one. */
+    @Nullable LiveSpan earlier;
+
+    // Dropped at the end, so that an ended span holds nothing of unknown size.
+    private @Nullable LiveSpan parent;
+    private Tracing.@Nullable Span exported;
+    private @Nullable Throwable thrown;
+
+    private volatile int status;
+    private long latencyNanos = -1;
+    private long durationNanos;
+    private boolean isEnded;
+    private boolean isFailed;
+    private boolean isThrownAfterResponse;
+    private boolean hasChildren;
+    private String faultCode = "";
+    private Span.@Nullable Failure failure;
+    private @Nullable List<Line> lines;
+    private int droppedSpans;
+    private int droppedLines;
+
+    private record Line(long nanos, int severity, String logger, String message) {}
+
+    /**
+     * @param parent in the same part; null for its first span
+     */
+    LiveSpan(
+            Recorder recorder,
+            TracePart part,
+            Site site,
+            long id,
+            long parentId,
+            @Nullable LiveSpan parent,
+            Tracing.@Nullable Span exported) {
+        this.recorder = recorder;
+        this.part = part;
+        this.site = site;
+        this.id = id;
+        this.parentId = parentId;
+        this.parent = parent;
+        this.exported = exported;
+        this.startNanos = recorder.nanos();
+    }
+
+    @Override
+    public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
+        var outer = exported;
+        return outer == null
+                ? in(CallScope.current()).<R, X>call(work)
+                : outer.<R, X>call(() -> in(CallScope.current()).<R, X>call(work));
+    }
+
+    @Override
+    public String header() {
+        return header(";" + site.key().service());
+    }
+
+    String header(String rest) {
+        return new TraceHeader(part.traceHigh, part.traceLow, id, rest).text();
+    }
+
+    @Override
+    public void answered(int responseStatus) {
+        var outer = exported;
+        if (outer != null) {
+            outer.answered(responseStatus);
+        }
+        latencyNanos = recorder.nanos() - startNanos;
+        status = responseStatus;
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        var outer = exported;
+        if (outer != null) {
+            outer.failed(cause);
+        }
+        synchronized (part) {
+            if (thrown == null && !isEnded) {
+                thrown = cause;
+                isThrownAfterResponse = status != 0;
+            }
+        }
+    }
+
+    @Override
+    public void log(
+            int severity, String logger, Supplier<String> message, @Nullable Throwable cause) {
+        if (logger.startsWith(FRAMEWORK_LOGGERS) || part.isEnded()) {
+            return;
+        }
+        var line = new Line(recorder.nanos(), severity, Texts.name(logger), text(message, cause));
+        int bytes = LOG_BYTES + Texts.bytes(line.logger()) + Texts.bytes(line.message());
+        var isWarning = severity >= System.Logger.Level.WARNING.getSeverity();
+        synchronized (part) {
+            if (isEnded) {
+                return;
+            }
+            if (part.reserve(bytes, isWarning, recorder.store())) {
+                lines = lines == null ? new ArrayList<>(2) : lines;
+                lines.add(line);
+            } else {
+                droppedLines++;
+            }
+        }
+    }
+
+    private static String text(Supplier<String> message, @Nullable Throwable cause) {
+        try {
+            if (cause == null) {
+                return Texts.message(message.get(), LOG_CHARS_MAX);
+            }
+            var failure = Failures.of(cause, false);
+            var start = Texts.message(Failures.without(cause, message.get()), LOG_CHARS_MAX);
+            return start + "\n" + failure.type() + ": " + failure.message();
+        } catch (RuntimeException broken) {
+            return "(the message cannot be formatted)";
+        }
+    }
+
+    @Override
+    public void close() {
+        var outer = exported;
+        if (outer != null) {
+            outer.close();
+        }
+        long now = recorder.nanos();
+        TracePart ended;
+        synchronized (part) {
+            if (isEnded) {
+                return;
+            }
+            end(now);
+            ended = joinPart();
+        }
+        recorder.count(this, now);
+        if (ended != null) {
+            recorder.store().add(ended, now);
+        }
+    }
+
+    private void end(long now) {
+        isEnded = true;
+        durationNanos = now - startNanos;
+        latencyNanos = status == 0 ? durationNanos : latencyNanos;
+        isFailed = status >= 500;
+        if (thrown != null) {
+            describe(thrown);
+        }
+        thrown = null;
+        exported = null;
+    }
+
+    private void describe(Throwable cause) {
+        var kind = site.key().kind();
+        var isCall = kind == Kind.CALL;
+        if (cause instanceof Fault fault) {
+            faultCode = Texts.name(fault.code());
+            if (isCall) {
+                // Its detail is the body of a response.
+                isFailed |= fault.status() >= 500;
+                return;
+            }
+        }
+        if (isThrownAfterResponse
+                && (cause instanceof Cancelled || cause instanceof InterruptedException)) {
+            // The reader of a stream has had enough.
+            return;
+        }
+        // The status tells whether the exception of a handler was a refusal.
+        isFailed |= kind != Kind.REQUEST || isThrownAfterResponse || status == 0;
+        if (isFailed) {
+            failure = Failures.of(cause, !isCall && kind != Kind.STATEMENT);
+        }
+    }
+
+    /** Adds this span to its part, and returns the part that has ended with it, if one has. */
+    private @Nullable TracePart joinPart() {
+        var above = parent;
+        parent = null;
+        if (above == null) {
+            part.end(this, bytes(), recorder.store());
+            return part;
+        }
+        if (part.isEnded()) {
+            // It has outlived the first span, so it becomes a part of its own.
+            var own = new TracePart(part.traceHigh, part.traceLow, part.requestId);
+            own.end(this, bytes() + part.bytes(), recorder.store());
+            return own;
+        }
+        var isNotable = isFailed || hasChildren || lines != null || durationNanos >= NOTABLE_NANOS;
+        if (part.reserve(bytes(), isNotable, recorder.store())) {
+            part.add(this);
+            above.hasChildren = true;
+        } else {
+            above.droppedSpans += 1 + droppedSpans;
+        }
+        return null;
+    }
+
+    /** Its memory without the log lines, which have taken theirs. */
+    private int bytes() {
+        int texts = Texts.bytes(detail) + Texts.bytes(exportedTraceId) + Texts.bytes(faultCode);
+        if (failure != null) {
+            texts +=
+                    Texts.bytes(failure.type())
+                            + Texts.bytes(failure.message())
+                            + Texts.bytes(failure.stackTrace());
+        }
+        return OWN_BYTES + texts + (site.isShared() ? 0 : SITE_BYTES);
+    }
+
+    // The methods below are for ended spans.
+
+    int status() {
+        return status;
+    }
+
+    boolean isFailed() {
+        return isFailed;
+    }
+
+    /** The time until the response began, so that a long stream is not taken for a slow one. */
+    long latencyNanos() {
+        return latencyNanos;
+    }
+
+    long durationNanos() {
+        return durationNanos;
+    }
+
+    String faultCode() {
+        return faultCode;
+    }
+
+    Optional<Span.Failure> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** The same for spans of one site that ended in the same way. */
+    long outcomeHash() {
+        // Not by fault code or the names beyond the table of sites, of which there may be any
+        // number.
+        int type = failure == null ? 0 : failure.type().hashCode();
+        return ((long) System.identityHashCode(site.meter()) << 32) + 31L * type + status;
+    }
+
+    /**
+     * The span as readers get it.
+     *
+     * @param originMicros the time at which the recording began
+     */
+    Span read(long originMicros) {
+        var key = site.key();
+        return new Span(
+                part.traceId(),
+                HexFormat.of().toHexDigits(id),
+                parentId == 0 ? "" : HexFormat.of().toHexDigits(parentId),
+                part.requestId,
+                key.kind(),
+                key.service(),
+                key.name(),
+                key.target(),
+                key.route(),
+                originMicros + startNanos / 1000,
+                durationNanos / 1000,
+                status,
+                isFailed,
+                faultCode,
+                failure(),
+                attributes(),
+                lines == null
+                        ? List.of()
+                        : lines.stream().map(line -> read(line, originMicros)).toList(),
+                droppedSpans,
+                droppedLines);
+    }
+
+    private Map<String, String> attributes() {
+        var attributes = new TreeMap<String, String>();
+        attributes.put(site.key().kind() == Kind.STATEMENT ? "sql" : "queue", detail);
+        attributes.put("node", Texts.origin(node));
+        attributes.put("attempt", attempt > 1 ? Integer.toString(attempt) : "");
+        attributes.put("outside", site.isOutside() ? "true" : "");
+        attributes.put("otel.trace_id", exportedTraceId);
+        attributes.values().removeIf(String::isEmpty);
+        return Collections.unmodifiableMap(attributes);
+    }
+
+    private static Span.Log read(Line line, long originMicros) {
+        return new Span.Log(
+                originMicros + line.nanos() / 1000,
+                level(line.severity()),
+                line.logger(),
+                line.message());
+    }
+
+    private static String level(int severity) {
+        if (severity >= System.Logger.Level.WARNING.getSeverity()) {
+            return severity >= System.Logger.Level.ERROR.getSeverity() ? "error" : "warn";
+        }
+        if (severity >= System.Logger.Level.INFO.getSeverity()) {
+            return "info";
+        }
+        return severity >= System.Logger.Level.DEBUG.getSeverity() ? "debug" : "trace";
+    }
+}

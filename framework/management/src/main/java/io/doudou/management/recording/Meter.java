@@ -1,0 +1,74 @@
+package io.doudou.management.recording;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/** Counts the operations of about the last minute, with their durations. Lock-free. */
+final class Meter {
+
+    private static final long SLOT_NANOS = Duration.ofSeconds(15).toNanos();
+
+    /** Four whole slots, and the one that is being filled. */
+    private static final int SLOTS = 5;
+
+    private static final int ERRORS = Traffic.BUCKETS;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final AtomicReferenceArray<@Nullable Slot> slots = new AtomicReferenceArray<>(SLOTS);
+
+    private record Slot(long number, AtomicIntegerArray counts) {}
+
+    /**
+     * Counts one operation.
+     *
+     * @param nowNanos since the recording began
+     */
+    void count(long nowNanos, long tookNanos, boolean isError) {
+        var counts = slot(nowNanos / SLOT_NANOS).counts();
+        counts.incrementAndGet(Traffic.bucketOf(tookNanos / 1000));
+        if (isError) {
+            counts.incrementAndGet(ERRORS);
+        }
+    }
+
+    private Slot slot(long number) {
+        int index = Math.floorMod(number, SLOTS);
+        var present = slots.get(index);
+        if (present != null && present.number() >= number) {
+            return present;
+        }
+        var fresh = new Slot(number, new AtomicIntegerArray(ERRORS + 1));
+        var winner = slots.compareAndExchange(index, present, fresh);
+        return winner == null || winner == present ? fresh : winner;
+    }
+
+    Traffic traffic(long nowNanos) {
+        long oldest = Math.max(0, nowNanos / SLOT_NANOS - SLOTS + 1);
+        var buckets = new TreeMap<Integer, Long>();
+        long errors = 0;
+        for (int i = 0; i < SLOTS; i++) {
+            var slot = slots.get(i);
+            if (slot != null && slot.number() >= oldest) {
+                errors += slot.counts().get(ERRORS);
+                addBuckets(slot, buckets);
+            }
+        }
+        long count = buckets.values().stream().mapToLong(Long::longValue).sum();
+        double seconds = Math.max(1, (nowNanos - oldest * SLOT_NANOS) / NANOS_PER_SECOND);
+        return new Traffic(count, errors, count / seconds, buckets);
+    }
+
+    private static void addBuckets(Slot slot, Map<Integer, Long> buckets) {
+        for (int bucket = 0; bucket < Traffic.BUCKETS; bucket++) {
+            long count = slot.counts().get(bucket);
+            if (count > 0) {
+                buckets.merge(bucket, count, Long::sum);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.doudou.management.recording;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+
+/** Describes an {@link SQLException} by its codes. Apart, because a runtime may lack that class. */
+final class SqlReason {
+
+    /** By the class of the SQL state. */
+    private static final Map<String, String> SQL_REASONS =
+            Map.of(
+                    "08", "the connection failed",
+                    "22", "a value is not valid",
+                    "23", "a constraint was violated",
+                    "28", "the login was refused",
+                    "40", "the transaction was rolled back",
+                    "42", "the statement is not valid, or names something unknown or forbidden",
+                    "57", "the statement was cancelled");
+
+    private SqlReason() {}
+
+    static String of(Throwable thrown) {
+        var failure = (SQLException) thrown;
+        var state = Objects.requireNonNullElse(failure.getSQLState(), "unknown");
+        var reason = SQL_REASONS.get(state.substring(0, Math.min(2, state.length())));
+        var codes = "SQL state " + state + ", error code " + failure.getErrorCode();
+        return reason == null ? codes : reason + " (" + codes + ")";
+    }
+}

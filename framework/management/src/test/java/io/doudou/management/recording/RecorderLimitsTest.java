@@ -1,0 +1,189 @@
+package io.doudou.management.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.doudou.call.SpanRecorder;
+import io.doudou.fault.Fault;
+import io.doudou.fault.Malformed;
+import io.doudou.option.Settings;
+import io.doudou.testkit.ManualTicker;
+
+import org.junit.jupiter.api.Test;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** What the recorder keeps of more than it can hold, and what it never keeps. */
+class RecorderLimitsTest {
+
+    private final ManualTicker ticker = new ManualTicker();
+    private final Recorder recorder = new Recorder(Settings.none(), ticker);
+    private final SpanRecorder database = recorder.resources().orElseThrow();
+
+    @Test
+    void rareFailedAndSlowTracesSurviveFloodsOfGoodFailedAndSlowOnes() {
+        var failed = run("work", span -> span.failed(new ArithmeticException()));
+        var slow = run("work", _ -> ticker.advance(Duration.ofSeconds(3)));
+        var ordinary = run("work", _ -> {});
+
+        var frequent = new IllegalStateException();
+        for (int i = 0; i < 2000; i++) {
+            run("work", _ -> {});
+            run("work", span -> span.failed(frequent));
+            run("work", _ -> ticker.advance(Duration.ofMillis(50)));
+        }
+
+        assertThat(recorder.store().all())
+                .contains(failed.part, slow.part)
+                .doesNotContain(ordinary.part);
+        var slowest =
+                new TraceSearch(TraceQuery.of(TraceQuery.View.SLOW, 1), 0)
+                        .in(recorder.store().all());
+        assertThat(slowest).extracting(TraceSummary::traceId).containsExactly(slow.part.traceId());
+    }
+
+    @Test
+    void aRequestToKeepATraceIsSentOnceAndKeepsOnlyThatTrace() {
+        var wanted = run("work", _ -> {});
+        var other = run("work", _ -> {});
+        var requests = new KeepRequests();
+        requests.add("node", new KeepRequests.Request(wanted.part.traceLow, -7));
+
+        KeepRequests.parse(requests.take("node")).forEach(recorder.store()::keep);
+        for (int i = 0; i < 1100; i++) {
+            run("work", _ -> {});
+        }
+
+        assertThat(recorder.store().all()).contains(wanted.part).doesNotContain(other.part);
+        assertThat(requests.take("node")).isEmpty();
+    }
+
+    @Test
+    void aLargeTraceKeepsItsSlowStatementAndCountsWhatItDropped() {
+        var first =
+                run(
+                        "work",
+                        span -> {
+                            for (int i = 0; i < 1000; i++) {
+                                database.begin("select", Map.of()).close();
+                                span.log(800, "shop", () -> "line", null);
+                            }
+                            try (var _ = database.begin("slow", Map.of())) {
+                                ticker.advance(Duration.ofSeconds(1));
+                            }
+                        });
+
+        var spans = first.part.spans().stream().map(span -> span.read(0)).toList();
+        var root = spans.getFirst();
+        assertThat(spans).extracting(Span::name).contains("slow");
+        assertThat(root.droppedSpans()).isPositive().isEqualTo(1002 - spans.size());
+        assertThat(root.droppedLogs()).isPositive().isEqualTo(1000 - root.logs().size());
+    }
+
+    @Test
+    void memoryAndNamesAreBoundedAndAllTrafficIsCounted() {
+        var large = "x".repeat(100_000);
+        var failure = new IllegalStateException(large);
+        int runs = 600;
+        for (int i = 0; i < runs; i++) {
+            var name = i + large;
+            int lines = i % 40;
+            run(
+                    name,
+                    span -> {
+                        database.begin(name, Map.of("db.query.text", large, "db.system.name", name))
+                                .close();
+                        for (int line = 0; line < lines; line++) {
+                            span.log(1000, name, () -> large, null);
+                        }
+                        span.failed(failure);
+                    });
+        }
+
+        var parts = recorder.store().all();
+        assertThat(parts).allMatch(part -> part.bytes() <= TracePart.BYTES_MAX);
+        assertThat(parts.stream().mapToInt(TracePart::bytes).sum()).isLessThan(10 << 20);
+        assertThat(recorder.sites().all()).hasSizeLessThan(runs);
+        assertThat(Edges.of(recorder).stream().mapToLong(edge -> edge.traffic().count()).sum())
+                .isEqualTo(runs);
+        assertThat(recorder.store().grant(2 << 20, true)).as("all grants were returned").isTrue();
+    }
+
+    @Test
+    void trafficIsThatOfTheLastMinuteAndAddsUpAcrossNodes() {
+        var fast = new Meter();
+        var slow = new Meter();
+        long second = Duration.ofSeconds(1).toNanos();
+        slow.count(0, 100 * second, true);
+        for (int i = 0; i < 980; i++) {
+            fast.count(100 * second, second / 1000, false);
+        }
+        for (int i = 0; i < 20; i++) {
+            slow.count(100 * second, second, true);
+        }
+
+        var both = fast.traffic(105 * second).plus(slow.traffic(105 * second));
+
+        assertThat(both.count()).isEqualTo(1000);
+        assertThat(both.errors()).isEqualTo(20);
+        assertThat(both.rate()).isCloseTo(1000 / 60.0, within(0.01));
+        assertThat(both.percentileMicros(0.5)).isBetween(850L, 1150L);
+        assertThat(both.percentileMicros(0.99)).isBetween(850_000L, 1_150_000L);
+        assertThat(fast.traffic(200 * second).count()).isZero();
+    }
+
+    @Test
+    void exceptionsAreRecordedWithoutTheValuesThatTheyQuote() {
+        var driver = new SQLException("Duplicate entry 'secret' for key", "23505", 7);
+        var failures =
+                List.of(
+                        driver,
+                        new IllegalStateException(driver),
+                        new IllegalStateException("cannot save: " + driver.getMessage(), driver),
+                        new NumberFormatException("For input string: secret"),
+                        new Malformed("the event is invalid: secret"),
+                        new IllegalStateException(
+                                new Fault(404, "book.unknown", "No book secret.")),
+                        new IllegalStateException(
+                                "at https://ada:secret@host/a?key=secret it failed"),
+                        new IllegalStateException("no driver for jdbc:h2:mem:a;PASSWORD=secret"));
+
+        assertThat(failures)
+                .allSatisfy(
+                        each ->
+                                assertThat(Failures.of(each, true).toString())
+                                        .doesNotContain("secret"));
+        assertThat(Failures.of(driver, false).message())
+                .isEqualTo("a constraint was violated (SQL state 23505, error code 7)");
+        assertThat(Texts.origin("https://ada:secret@host:8/secret?secret"))
+                .isEqualTo("https://host:8");
+    }
+
+    @Test
+    void aHeaderIsReadAsItWasWrittenAndABrokenOneIsIgnored() {
+        var header = new TraceHeader(-1, 0xabcdef, Long.MIN_VALUE, ";shop");
+
+        assertThat(TraceHeader.parse(header.text())).isEqualTo(header);
+        assertThat(
+                        List.of(
+                                "",
+                                "z".repeat(49),
+                                "0".repeat(32) + "-" + "0".repeat(16),
+                                header.text() + "x".repeat(600)))
+                .allMatch(text -> TraceHeader.parse(text) == null);
+    }
+
+    private LiveSpan run(String name, Consumer<LiveSpan> work) {
+        try (var span = recorder.beginJob("shop", name)) {
+            return span.call(
+                    () -> {
+                        work.accept(span);
+                        return span;
+                    });
+        }
+    }
+}
