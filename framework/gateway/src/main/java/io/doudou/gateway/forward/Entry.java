@@ -1,0 +1,57 @@
+package io.doudou.gateway.forward;
+
+import io.doudou.http.Access;
+import io.doudou.http.Filter;
+import io.doudou.http.MediaType;
+import io.doudou.http.Route;
+import io.doudou.http.dispatch.Dispatcher;
+import io.doudou.http.dispatch.Endpoint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+
+/**
+ * A route of one gateway, with the filters around it: login, rate limits, metrics and those of the
+ * program. They are assembled at its first request, so keep one entry for each route. Thread-safe.
+ */
+public final class Entry {
+
+    private static final Optional<MediaType> ANY = Optional.of(MediaType.ANY);
+
+    private final Route route;
+    private volatile @Nullable Endpoint endpoint;
+
+    private Entry(Route route) {
+        this.route = route;
+    }
+
+    /**
+     * A route of a service.
+     *
+     * @param pattern names it in metrics and traces: {@code /users/{id}}
+     * @param access empty: neither login nor rate limits apply
+     * @param innermost the last filter before the request is sent
+     */
+    public static Entry forwarding(
+            String name, String method, String pattern, Optional<Access> access, Filter innermost) {
+        var route =
+                new Route(name, method, pattern, ANY, ANY, innermost.around(Forwarding::current));
+        return new Entry(access.map(route::allowing).orElse(route));
+    }
+
+    /** A route whose own handler responds. */
+    public static Entry local(Route route) {
+        return new Entry(route);
+    }
+
+    /** The handler within its filters. */
+    Endpoint endpoint(Dispatcher dispatcher, boolean isForwarding) {
+        var known = endpoint;
+        if (known == null) {
+            known = isForwarding ? dispatcher.relayingEndpoint(route) : dispatcher.endpointFor(route);
+            endpoint = known;
+        }
+        return known;
+    }
+}
