@@ -9,6 +9,7 @@ module io.doudou.core {
             io.doudou.management,
             io.doudou.security;
     exports io.doudou.call.login to
+            io.doudou.gateway,
             io.doudou.http.server,
             io.doudou.security;
     exports io.doudou.codec;

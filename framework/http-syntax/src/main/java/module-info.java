@@ -5,10 +5,13 @@ module io.doudou.http.syntax {
             io.doudou.http.api,
             io.doudou.http.server;
     exports io.doudou.http.items to
+            io.doudou.gateway,
             io.doudou.http.api,
             io.doudou.http.client,
             io.doudou.http.server;
     exports io.doudou.http.memory to
+            io.doudou.gateway,
+            io.doudou.http.client,
             io.doudou.http.server;
     exports io.doudou.http.text to
             io.doudou.app,

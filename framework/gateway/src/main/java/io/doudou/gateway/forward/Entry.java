@@ -49,7 +49,10 @@ public final class Entry {
     Endpoint endpoint(Dispatcher dispatcher, boolean isForwarding) {
         var known = endpoint;
         if (known == null) {
-            known = isForwarding ? dispatcher.relayingEndpoint(route) : dispatcher.endpointFor(route);
+            known =
+                    isForwarding
+                            ? dispatcher.relayingEndpoint(route)
+                            : dispatcher.endpointFor(route);
             endpoint = known;
         }
         return known;

@@ -1,0 +1,5 @@
+/** Passes requests on to services, and their responses back. */
+@NullMarked
+package io.doudou.gateway.forward;
+
+import org.jspecify.annotations.NullMarked;

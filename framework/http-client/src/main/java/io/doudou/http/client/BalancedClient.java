@@ -14,6 +14,7 @@ import io.doudou.http.retry.RetryAfter;
 import io.doudou.http.retry.RetryBudget;
 import io.doudou.http.retry.RetryRules;
 import io.doudou.http.socket.Failover;
+import io.doudou.http.socket.NodeConnections;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.Overload;
@@ -84,12 +85,34 @@ final class BalancedClient implements Client, AutoCloseable {
     @Override
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
         budget.called();
-        var call = new Attempts(request, limit, shape);
+        var call = new Attempts(request, limit, shape, null);
         while (true) {
             try {
                 return call.attempt();
             } catch (ServiceException failure) {
                 call.failed(failure);
+            }
+        }
+    }
+
+    /** Returns the last response of a gateway's request, whatever its status; else throws. */
+    NodeResponse relay(Outgoing request, RelayedCall relayed, TimeLimit limit) {
+        budget.called();
+        var call = new Attempts(request, limit, NodeResponse.Shape.ITEMS, relayed);
+        while (true) {
+            if (relayed.isAheadOf(peers.current())) {
+                peers.lookUp();
+            }
+            try {
+                var response = call.attempt();
+                if (!call.triesElsewhere(response, relayed)) {
+                    return response;
+                }
+            } catch (ServiceException failure) {
+                relayed.renewNodes();
+                call.failed(failure);
+                // Nodes may have come and gone during the backoff.
+                relayed.renewNodes();
             }
         }
     }
@@ -108,6 +131,7 @@ final class BalancedClient implements Client, AutoCloseable {
         private final Outgoing request;
         private final TimeLimit limit;
         private final NodeResponse.Shape shape;
+        private final @Nullable RelayedCall relayed;
         private final List<ServiceException> failures = new ArrayList<>(0);
         private Set<String> tried = Set.of();
         private Optional<Duration> retryAfter = Optional.empty();
@@ -120,7 +144,12 @@ final class BalancedClient implements Client, AutoCloseable {
         // Whether the attempt bypasses an open circuit breaker, because those of all nodes are.
         private boolean bypassesBreaker;
 
-        Attempts(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
+        Attempts(
+                Outgoing request,
+                TimeLimit limit,
+                NodeResponse.Shape shape,
+                @Nullable RelayedCall relayed) {
+            this.relayed = relayed;
             this.request = request;
             this.limit = limit;
             this.shape = shape;
@@ -143,6 +172,9 @@ final class BalancedClient implements Client, AutoCloseable {
             retryable =
                     RetryRules.Failed.isTransient(response.status())
                             && !shed.equals(Overload.UPSTREAM);
+            if (relayed != null) {
+                return relayedResponse(response);
+            }
             retryAfter = RetryAfter.of(response.headers(), ticker.now());
             try {
                 return ResponseReader.requireSuccess(response);
@@ -152,16 +184,73 @@ final class BalancedClient implements Client, AutoCloseable {
             }
         }
 
+        private NodeResponse relayedResponse(NodeResponse response) {
+            if (response.content() instanceof NodeResponse.Cut cut) {
+                retryable = true;
+                throw cut.failure();
+            }
+            if (isShed && !failures.isEmpty()) {
+                // The gateway has retried, so its caller must not.
+                response.headers().set(Overload.HEADER, Overload.UPSTREAM);
+            }
+            return response;
+        }
+
+        /**
+         * Whether a gateway tries another node after this response. It never waits for the same.
+         */
+        boolean triesElsewhere(NodeResponse response, RelayedCall call) {
+            var isSafe = isShed || (retryable && request.idempotent());
+            if (!isSafe
+                    || !(response.content() instanceof NodeResponse.Whole)
+                    || failures.size() >= rules.retriesMax()
+                    || isBodyConsumed()) {
+                return false;
+            }
+            call.renewNodes();
+            var view = view();
+            var hasHealthy =
+                    view.nodes().stream()
+                            .anyMatch(node -> !tried.contains(node.id()) && view.isHealthy(node));
+            if (!hasHealthy || limit.leftNanos(ticker.nanos()) <= 0 || !budget.spend()) {
+                return false;
+            }
+            failures.add(
+                    new Fault(
+                            503,
+                            "upstream.refused",
+                            response.node() + " responded with " + response.status()));
+            return true;
+        }
+
+        /** The nodes that may get this call. */
+        private Peers.View view() {
+            return relayed == null ? peers.current() : relayed.within(peers.current());
+        }
+
+        private NodeResponse run(Peer peer, TimeLimit attemptLimit) {
+            var number = failures.size() + 1;
+            if (relayed != null && peer.transport() instanceof NodeConnections connections) {
+                var relay = relayed.relay();
+                return filters.relay(
+                        service,
+                        peer.node(),
+                        number,
+                        request,
+                        outgoing -> connections.relay(outgoing, relay, attemptLimit));
+            }
+            return filters.run(
+                    service,
+                    peer.node(),
+                    number,
+                    request,
+                    outgoing -> peer.client().send(outgoing, attemptLimit, shape));
+        }
+
         private NodeResponse sendTo(Peer peer, TimeLimit attemptLimit) {
             selector.started(peer.node());
             try {
-                var response =
-                        filters.run(
-                                service,
-                                peer.node(),
-                                failures.size() + 1,
-                                request,
-                                outgoing -> peer.client().send(outgoing, attemptLimit, shape));
+                var response = run(peer, attemptLimit);
                 recordOutcome(peer, Optional.of(outcome(response)));
                 return response;
             } catch (ServiceException failure) {
@@ -240,7 +329,9 @@ final class BalancedClient implements Client, AutoCloseable {
 
         /** Whether streamed request values were sent already, which rules out a retry. */
         private boolean isBodyConsumed() {
-            return request.content() instanceof ItemBody items && items.isBegun();
+            return relayed != null
+                    ? !relayed.relay().isRepeatable()
+                    : request.content() instanceof ItemBody items && items.isBegun();
         }
 
         /**
@@ -252,7 +343,7 @@ final class BalancedClient implements Client, AutoCloseable {
         }
 
         private Peer choose() {
-            var view = peers.current();
+            var view = view();
             if (tried.isEmpty()) {
                 var peer = firstChoice(view);
                 if (peer != null) {
@@ -325,7 +416,7 @@ final class BalancedClient implements Client, AutoCloseable {
         }
 
         private boolean hasOtherNode() {
-            return !admitted(peers.current(), tried).isEmpty();
+            return !admitted(view(), tried).isEmpty();
         }
 
         private TimeLimit attemptLimit() {
@@ -342,7 +433,7 @@ final class BalancedClient implements Client, AutoCloseable {
 
         @Override
         public boolean canFailOver() {
-            var view = peers.current();
+            var view = view();
             return failures.size() < rules.retriesMax()
                     && !isBodyConsumed()
                     && view.nodes().stream()
@@ -403,7 +494,10 @@ final class BalancedClient implements Client, AutoCloseable {
 
     /** Where the request was shed, as a value of {@link Overload#HEADER}; empty if it was not. */
     private static String shedAt(NodeResponse response) {
-        return response.status() == 503 ? response.header(Overload.HEADER).orElse("") : "";
+        // gRPC has its status in a header.
+        return response.status() == 503 || "14".equals(response.headers().get("grpc-status"))
+                ? response.header(Overload.HEADER).orElse("")
+                : "";
     }
 
     private Unreachable noNode(Peers.View view) {

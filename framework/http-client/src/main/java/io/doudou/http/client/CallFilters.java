@@ -49,7 +49,24 @@ public final class CallFilters {
         }
         var attempt = new Attempt(service, node, number, request);
         var chain = new Chain(attempt, send);
-        return recorder == null ? chain.run() : TracedAttempt.run(recorder, attempt, chain::run);
+        return recorder == null
+                ? chain.run()
+                : TracedAttempt.run(recorder, attempt, false, chain::run);
+    }
+
+    /** Makes an attempt of a gateway: it is traced, but passes no filter of the program. */
+    NodeResponse relay(
+            String service,
+            Node node,
+            int number,
+            Outgoing request,
+            Function<Outgoing, NodeResponse> send) {
+        var recorder = tracing;
+        if (recorder == null) {
+            return send.apply(request);
+        }
+        var attempt = new Attempt(service, node, number, request);
+        return TracedAttempt.run(recorder, attempt, true, () -> send.apply(attempt.request()));
     }
 
     /** One attempt on its way through the filters. */

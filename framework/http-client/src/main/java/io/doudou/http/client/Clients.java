@@ -14,6 +14,7 @@ import io.doudou.http.socket.MessageTransport;
 import io.doudou.http.socket.NodeAddress;
 import io.doudou.http.socket.NodeConnections;
 import io.doudou.http.socket.NodeTransport;
+import io.doudou.http.socket.Relay;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Remote;
@@ -36,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -46,6 +48,9 @@ import java.util.random.RandomGenerator;
 public final class Clients implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Clients.class.getName());
+
+    /** As many connections to one node as there are ports for them. */
+    private static final int RELAY_CONNECTIONS_MAX = 60_000;
 
     /** The metadata key for the codec that a node prefers. */
     private static final String CODEC = "codec";
@@ -158,6 +163,49 @@ public final class Clients implements AutoCloseable {
         return connections::send;
     }
 
+    /**
+     * The clients of a gateway. Its server limits their connections: with a limit for each node,
+     * open streams and slow uploads would keep other requests waiting.
+     *
+     * @param nodes whose lookups do not block
+     */
+    public RelayClients relays(Registry nodes) {
+        var unlimited =
+                new ClientLimits(
+                        RELAY_CONNECTIONS_MAX,
+                        limits.connectTimeout(),
+                        limits.acquireTimeout(),
+                        limits.idleTimeout(),
+                        Math.max(limits.responseBytesMax(), Relay.WHOLE_BYTES_MAX),
+                        limits.lifetime());
+        return new RelayClients(
+                (service, isHttp2) -> {
+                    Function<Node, Optional<Peer>> connect =
+                            node -> Optional.of(relayPeer(service, node, isHttp2, unlimited));
+                    var client =
+                            balanced(
+                                    service,
+                                    new Peers(
+                                            service,
+                                            nodes,
+                                            Selection.ANY,
+                                            connect,
+                                            workers,
+                                            ticker),
+                                    selector());
+                    selectionClients.add(client);
+                    return client;
+                });
+    }
+
+    private Peer relayPeer(String service, Node node, boolean isHttp2, ClientLimits unlimited) {
+        var plain = NodeAddress.parse(node.address());
+        var address = isHttp2 ? plain.inHttp2() : plain;
+        var connections =
+                new NodeConnections(dialer, service, address, !isHttp2, unlimited, ticker);
+        return peer(node, connections::send, connections);
+    }
+
     /** Closes the clients of addresses that are no longer needed. */
     public void retainDirect(Predicate<String> needed) {
         for (var address : List.copyOf(direct.keySet())) {
@@ -185,10 +233,17 @@ public final class Clients implements AutoCloseable {
                 fixedAddresses(service, settings)
                         .map(addresses -> Registry.fixed(Map.of(service, addresses)))
                         .orElse(registry);
-        return new BalancedClient(
+        return balanced(
                 service,
                 new Peers(service, peers, selection, node -> peer(service, node), workers, ticker),
-                selection.selector().orElseGet(this::selector),
+                selection.selector().orElseGet(this::selector));
+    }
+
+    private BalancedClient balanced(String service, Peers peers, Selector selector) {
+        return new BalancedClient(
+                service,
+                peers,
+                selector,
                 filters,
                 retries,
                 settings.get(ClientOptions.ATTEMPT_TIMEOUT),

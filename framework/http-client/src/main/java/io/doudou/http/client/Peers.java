@@ -88,6 +88,12 @@ final class Peers implements AutoCloseable {
         return known != null ? known : begin();
     }
 
+    /** The present nodes, without waiting for the watch to report them. */
+    synchronized View lookUp() {
+        var known = current();
+        return closed ? known : update(registry.lookup(service));
+    }
+
     private synchronized View begin() {
         var known = view;
         if (known != null) {

@@ -16,11 +16,16 @@ final class TracedAttempt {
 
     private TracedAttempt() {}
 
-    static NodeResponse run(Tracing tracing, Attempt attempt, Supplier<NodeResponse> next) {
+    /**
+     * @param isRelayed whether a redirect is a result like any other
+     */
+    static NodeResponse run(
+            Tracing tracing, Attempt attempt, boolean isRelayed, Supplier<NodeResponse> next) {
         var outer = CallScope.current();
         var span = tracing.begin(new Tracing.Asked(attempt));
         try {
-            return recordResponse(span.call(() -> sendWithTrace(attempt, outer, next)), span);
+            return recordResponse(
+                    span.call(() -> sendWithTrace(attempt, outer, next)), span, isRelayed);
         } catch (RuntimeException | Error failure) {
             try (span) {
                 span.failed(failure);
@@ -38,7 +43,8 @@ final class TracedAttempt {
         return next.get();
     }
 
-    private static NodeResponse recordResponse(NodeResponse response, Tracing.Span span) {
+    private static NodeResponse recordResponse(
+            NodeResponse response, Tracing.Span span, boolean isRelayed) {
         span.answered(response.status());
         if (response.content() instanceof NodeResponse.Flow flow) {
             var body =
@@ -46,7 +52,9 @@ final class TracedAttempt {
             return response.with(new NodeResponse.Flow(body));
         }
         try {
-            ResponseReader.requireSuccess(response);
+            if (!isRelayed || response.status() / 100 != 3) {
+                ResponseReader.requireSuccess(response);
+            }
         } catch (ServiceException refusal) {
             span.failed(refusal);
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * in that; the event loop writes the pieces. The producer stays at most {@link #WINDOW_BYTES} ahead
  * of the network. This class is the loop's side, and each subclass is a producer.
  */
-abstract sealed class BodySender permits UploadSender, ItemSender {
+abstract sealed class BodySender permits UploadSender, ItemSender, RelaySender {
 
     /** How far the body has come. It moves only forward, and only on the loop. */
     enum State {
@@ -60,7 +60,12 @@ abstract sealed class BodySender permits UploadSender, ItemSender {
 
     /** Whether the producer may go on, after it has handed over that many bytes in all. */
     final boolean isWithinWindow(long producedBytes) {
-        return producedBytes - sentBytes <= WINDOW_BYTES;
+        return unsentBytes(producedBytes) <= WINDOW_BYTES;
+    }
+
+    /** How many of the bytes that the producer has handed over wait for the network. */
+    final long unsentBytes(long producedBytes) {
+        return producedBytes - sentBytes;
     }
 
     // Called on the loop.

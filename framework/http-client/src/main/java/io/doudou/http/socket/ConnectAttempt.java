@@ -47,6 +47,7 @@ final class ConnectAttempt {
 
     private final String node;
     private final NodeAddress address;
+    private final boolean isHttp1;
     private final ClientLoop loop;
     private final Duration timeout;
     private final ClientTls tls;
@@ -65,6 +66,7 @@ final class ConnectAttempt {
     ConnectAttempt(
             String node,
             NodeAddress address,
+            boolean isHttp1,
             ClientLoop loop,
             Duration timeout,
             ClientTls tls,
@@ -73,6 +75,7 @@ final class ConnectAttempt {
             Consumer<Unreachable> onFailure) {
         this.node = node;
         this.address = address;
+        this.isHttp1 = isHttp1;
         this.loop = loop;
         this.timeout = timeout;
         this.tls = tls;
@@ -225,11 +228,15 @@ final class ConnectAttempt {
             if (sslContext == null) {
                 Http2ClientConnection.install(loop, channel, ConnectAttempt.this::succeed);
             } else {
-                channel.pipeline()
-                        .addLast(
-                                sslContext.newHandler(
-                                        channel.alloc(), address.host(), address.port()))
-                        .addLast(new AlpnHandler());
+                var handler =
+                        sslContext.newHandler(channel.alloc(), address.host(), address.port());
+                if (isHttp1) {
+                    var parameters = handler.engine().getSSLParameters();
+                    parameters.setApplicationProtocols(
+                            new String[] {ApplicationProtocolNames.HTTP_1_1});
+                    handler.engine().setSSLParameters(parameters);
+                }
+                channel.pipeline().addLast(handler).addLast(new AlpnHandler());
             }
         }
     }

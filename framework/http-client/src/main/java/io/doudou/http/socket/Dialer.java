@@ -44,12 +44,14 @@ public final class Dialer implements AutoCloseable {
     void dial(
             String node,
             NodeAddress address,
+            boolean isHttp1,
             ClientLoop loop,
             Consumer<ClientConnection> onSuccess,
             Consumer<Unreachable> onFailure) {
         new ConnectAttempt(
                         node,
                         address,
+                        isHttp1,
                         loop,
                         limits.connectTimeout(),
                         tls,

@@ -9,6 +9,8 @@ import io.doudou.fault.Unreachable;
 import io.doudou.http.ItemBody;
 import io.doudou.http.Multipart;
 import io.doudou.http.Outgoing;
+import io.doudou.http.loop.SwitchedConnection;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.time.Ticker;
 import io.netty.buffer.ByteBuf;
 
@@ -93,11 +95,21 @@ final class Exchange implements Liveness.ActiveReader {
         this.ticker = ticker;
         this.sender =
                 switch (request.content()) {
-                    case Outgoing.Nothing _, Outgoing.Whole _ -> null;
+                    case Outgoing.Nothing _ -> relaySender();
+                    case Outgoing.Whole _ -> null;
                     case Multipart upload -> new UploadSender(upload, this, result, loop, ticker);
                     case ItemBody items -> new ItemSender(items, this, loop, ticker);
                 };
         this.monitor = new ExchangeMonitor(node, pooled, request, sender, limit, ticker);
+    }
+
+    private @Nullable BodySender relaySender() {
+        var body = request.relayedStream();
+        if (body == null) {
+            return null;
+        }
+        var expectsContinue = request.headers().get(HeaderNames.EXPECT) != null;
+        return new RelaySender(body, expectsContinue, this, loop, ticker);
     }
 
     /** The request to send. Called by any thread. */
@@ -182,8 +194,15 @@ final class Exchange implements Liveness.ActiveReader {
         }
         if (isUnread(status, headers)) {
             unreadByNode(new IOException("the node was closing the connection"));
-        } else if (shape != NodeResponse.Shape.WHOLE && status < 300 && connection != null) {
-            var stream = new ResponseStream(connection, loop, limit, shape, ticker, this::abandon);
+        } else if (isStreamed(status, headers) && connection != null) {
+            var relay = request.relay();
+            var budget = relay == null ? null : relay.budget();
+            var stream =
+                    new ResponseStream(
+                            connection, loop, limit, shape, budget, ticker, this::abandon);
+            if (relay != null) {
+                relay.streaming(stream);
+            }
             state = new Streaming(stream);
             respond(new NodeResponse(node.label(), status, headers, new NodeResponse.Flow(stream)));
             node.liveness().began(this);
@@ -193,13 +212,40 @@ final class Exchange implements Liveness.ActiveReader {
         }
     }
 
+    private boolean isStreamed(int status, HeaderList headers) {
+        return request.relay() != null
+                ? Relay.isStreamed(request.method(), status, headers)
+                : shape != NodeResponse.Shape.WHOLE && status < 300;
+    }
+
+    /** The node has sent a 100. */
+    void continued() {
+        if (sender instanceof RelaySender relayed) {
+            relayed.continued();
+        }
+    }
+
+    /** The node has switched protocols, so that the connection leaves the pool. */
+    void switched(HeaderList headers, SwitchedConnection switched) {
+        monitor.received();
+        var relay = request.relay();
+        if (isReleased() || relay == null) {
+            switched.close();
+            return;
+        }
+        enterReleased();
+        node.adopt(pooled, switched);
+        relay.switched(switched);
+        respond(new NodeResponse(node.label(), 200, headers, new NodeResponse.Whole(new byte[0])));
+    }
+
     /**
      * Whether the node was closing the connection and never read the request. It then sends 408
      * without a body and without a request id, which a handler's response would have.
      */
     private boolean isUnread(int status, HeaderList headers) {
         return status == REQUEST_TIMEOUT
-                && !request.isUpload()
+                && (!request.isUpload() || request.relay() != null)
                 && "0".equals(headers.get("content-length"))
                 && "close".equalsIgnoreCase(headers.get("connection"))
                 && headers.get("x-request-id") == null;

@@ -75,13 +75,13 @@ final class ExchangeMonitor {
 
     /** For a stream, the timeout starts once all is sent, unless the caller has a deadline. */
     private long leftNanos(long nowNanos) {
-        if (!(sender instanceof ItemSender items) || limit.ofCaller()) {
+        if (sender == null || !request.isStreaming() || limit.ofCaller()) {
             return limit.leftNanos(nowNanos);
         }
-        return switch (items.state()) {
+        return switch (sender.state()) {
             case WAITING -> limit.leftNanos(nowNanos);
             case SENDING -> Long.MAX_VALUE;
-            case ENDED -> items.endedNanos() + request.timeoutNanos() - nowNanos;
+            case ENDED -> sender.endedNanos() + request.timeoutNanos() - nowNanos;
         };
     }
 

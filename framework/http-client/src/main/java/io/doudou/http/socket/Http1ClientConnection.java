@@ -2,6 +2,7 @@ package io.doudou.http.socket;
 
 import io.doudou.fault.Fault;
 import io.doudou.http.loop.OpenSocket;
+import io.doudou.http.loop.SwitchedConnection;
 import io.doudou.http.wire.HeadWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -82,7 +83,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
     private void begin(Exchange next) {
         exchange = next;
         isChunked = next.request().bodyBytes() == HeadWriter.CHUNKED;
-        decoder.begin(next.request().method());
+        decoder.begin(next.request().method(), next.request().isUpgrade());
         next.attach(this);
     }
 
@@ -163,10 +164,13 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         var current = current();
         while (current != null && current == exchange) {
             switch (decoder.next(in)) {
-                case HEAD -> current.onHeaders(decoder.status(), decoder.headers());
+                case HEAD -> head(current, in);
                 case CONTENT -> current.content(in, decoder.contentBytes());
                 case END -> ended(current, !in.isReadable() && decoder.keepsConnection());
                 case MORE -> {
+                    if (decoder.isContinued()) {
+                        current.continued();
+                    }
                     return;
                 }
             }
@@ -174,6 +178,19 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
         if (in.isReadable()) {
             channel.close();
         }
+    }
+
+    private void head(Exchange current, ByteBuf in) {
+        if (decoder.status() != 101) {
+            current.onHeaders(decoder.status(), decoder.headers());
+            return;
+        }
+        exchange = null;
+        var switched = new SwitchedConnection(channel);
+        switched.keep(in);
+        channel.pipeline().replace(this, null, switched);
+        current.switched(decoder.headers(), switched);
+        decoder.end();
     }
 
     private void ended(Exchange current, boolean isReusable) {

@@ -84,7 +84,7 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
                 new DefaultHttp2Headers(false)
                         .method(request.method())
                         .scheme(address.secure() ? "https" : "http")
-                        .authority(address.authority())
+                        .authority(request.authority())
                         .path(request.target());
         Http2HeaderCodec.write(request.headers(), headers);
         if (request.bodyBytes() >= 0) {

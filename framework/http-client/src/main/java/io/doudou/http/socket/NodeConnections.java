@@ -4,8 +4,11 @@ import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Outgoing;
+import io.doudou.http.loop.SwitchedConnection;
 import io.doudou.registry.Sighting;
 import io.doudou.time.Ticker;
+
+import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -40,6 +43,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
     private final String authority;
 
     private final ClientLimits limits;
+    private final boolean isHttp1;
     private final Ticker ticker;
     private final Pool<ClientConnection> pool;
     private final Liveness liveness = new Liveness();
@@ -53,6 +57,20 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
             NodeAddress address,
             ClientLimits limits,
             Ticker ticker) {
+        this(dialer, service, address, false, limits, ticker);
+    }
+
+    /**
+     * @param isHttp1 whether TLS must not negotiate HTTP/2
+     */
+    public NodeConnections(
+            Dialer dialer,
+            String service,
+            NodeAddress address,
+            boolean isHttp1,
+            ClientLimits limits,
+            Ticker ticker) {
+        this.isHttp1 = isHttp1;
         this.dialer = dialer;
         this.service = service;
         this.label = service + " at " + address;
@@ -73,10 +91,24 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
         // Encoding may be slow and may fail, so it comes before a connection is taken.
         var body = SentRequest.encodeBody(request);
+        return Gzip.decompressed(send(request, body, null, limit, shape), limits);
+    }
+
+    /** Makes one attempt for a gateway: any response is returned as it comes. */
+    public NodeResponse relay(Outgoing request, Relay relay, TimeLimit limit) {
+        return send(request, relay.whole(), relay, limit, NodeResponse.Shape.ITEMS);
+    }
+
+    private NodeResponse send(
+            Outgoing request,
+            byte[] body,
+            @Nullable Relay relay,
+            TimeLimit limit,
+            NodeResponse.Shape shape) {
         for (int i = 0; i < CONNECTIONS_TRIED_MAX; i++) {
-            switch (exchange(acquire(request, limit), request, body, shape, limit).run()) {
+            switch (exchange(acquire(request, limit), request, body, relay, shape, limit).run()) {
                 case ExchangeResult.Responded(var response) -> {
-                    return Gzip.decompressed(response, limits);
+                    return response;
                 }
                 case ExchangeResult.Failed(var failure) -> throw failure;
                 case ExchangeResult.Unread _ -> {}
@@ -90,10 +122,11 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
             Pool.PooledConnection<ClientConnection> pooled,
             Outgoing request,
             byte[] body,
+            @Nullable Relay relay,
             NodeResponse.Shape shape,
             TimeLimit limit) {
         try {
-            var sent = new SentRequest(request, body, this, limit, ticker.nanos());
+            var sent = new SentRequest(request, body, relay, this, limit, ticker.nanos());
             return new Exchange(this, pooled, sent, shape, limit, ticker);
         } catch (RuntimeException cannotBeSent) {
             pool.release(pooled);
@@ -116,6 +149,14 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
             Thread.currentThread().interrupt();
             throw new Cancelled(label() + ": interrupted", interrupted);
         }
+    }
+
+    /** Takes a connection that has switched protocols out of the pool; it ends with the node. */
+    void adopt(Pool.PooledConnection<ClientConnection> pooled, SwitchedConnection switched) {
+        pool.lost(pooled);
+        Liveness.ActiveReader reader = reason -> switched.close();
+        liveness.began(reader);
+        switched.channel().closeFuture().addListener(closed -> liveness.ended(reader));
     }
 
     /** Sets this node as the origin of a failure. */
@@ -225,6 +266,7 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
         dialer.dial(
                 label,
                 address,
+                isHttp1,
                 dialer.loops().any(),
                 connection -> {
                     liveness.connected();

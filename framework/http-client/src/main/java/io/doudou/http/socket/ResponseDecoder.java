@@ -39,12 +39,23 @@ final class ResponseDecoder {
     private HeaderLines lines = new HeaderLines(headers, HEADER_COUNT_MAX);
     private State state = State.STATUS_LINE;
     private boolean isHeadRequest;
+    private boolean isUpgrade;
+    private boolean isContinued;
     private boolean isHttp10;
     private int status;
     private int interims;
 
     /** Called when a request was sent, whose response follows. */
     void begin(String method) {
+        begin(method, false);
+    }
+
+    /**
+     * @param maySwitch whether a 101 is a final response
+     */
+    void begin(String method, boolean maySwitch) {
+        isUpgrade = maySwitch;
+        isContinued = false;
         isHeadRequest = method.equals("HEAD");
         interims = 0;
         state = State.STATUS_LINE;
@@ -79,6 +90,18 @@ final class ResponseDecoder {
                 }
             }
         }
+    }
+
+    /** Whether a 100 has arrived. */
+    boolean isContinued() {
+        return isContinued;
+    }
+
+    /** Releases the memory of a connection on which no further response follows. */
+    void end() {
+        headers = new HeaderList();
+        lines = new HeaderLines(headers, HEADER_COUNT_MAX);
+        line.shrink();
     }
 
     int status() {
@@ -151,6 +174,9 @@ final class ResponseDecoder {
             line.clear();
             return false;
         }
+        if (status == 101 && isUpgrade) {
+            return true;
+        }
         if (status < 200) {
             interim();
             return false;
@@ -165,6 +191,7 @@ final class ResponseDecoder {
         if (status == 101) {
             throw malformed("It switches to a protocol that was not requested.");
         }
+        isContinued |= status == 100;
         if (++interims > INTERIM_MAX) {
             throw malformed("More than " + INTERIM_MAX + " interim responses came before it.");
         }

@@ -4,6 +4,7 @@ import io.doudou.call.CallScope;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.loop.Waiting;
+import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.wire.PieceInput;
 import io.doudou.time.Ticker;
 import io.netty.buffer.ByteBuf;
@@ -27,6 +28,9 @@ final class ResponseStream extends PieceInput {
     /** Unread bytes at which receiving pauses; one more buffer may still arrive. */
     static final int WINDOW_BYTES = 256 << 10;
 
+    /** The same for a gateway, which may have thousands of slow clients. */
+    private static final int RELAYED_WINDOW_BYTES = 64 << 10;
+
     /** Which time limit ends the wait for the next piece. */
     private enum Wait {
         /**
@@ -41,6 +45,7 @@ final class ResponseStream extends PieceInput {
     private final ClientLoop loop;
     private final TimeLimit limit;
     private final Wait wait;
+    private final @Nullable MemoryBudget budget;
     private final Ticker ticker;
     private final Runnable onEarlyClose;
     private final Waiting reader;
@@ -60,6 +65,7 @@ final class ResponseStream extends PieceInput {
     /**
      * Called on the loop when the headers have arrived.
      *
+     * @param budget counts the unread bytes of a gateway; null for other callers
      * @param onEarlyClose run on the loop when the reader has closed the stream before its end
      */
     ResponseStream(
@@ -67,12 +73,14 @@ final class ResponseStream extends PieceInput {
             ClientLoop loop,
             TimeLimit limit,
             NodeResponse.Shape shape,
+            @Nullable MemoryBudget budget,
             Ticker ticker,
             Runnable onEarlyClose) {
         this.connection = connection;
         this.loop = loop;
         this.limit = limit;
         this.wait = shape == NodeResponse.Shape.ITEMS ? Wait.READER : Wait.CALL;
+        this.budget = budget;
         this.ticker = ticker;
         this.onEarlyClose = onEarlyClose;
         this.reader = new Waiting();
@@ -85,14 +93,35 @@ final class ResponseStream extends PieceInput {
     void arrived(ByteBuf in, int count) {
         var next = new byte[count];
         in.readBytes(next);
+        if (budget != null) {
+            budget.count(count);
+        }
         chunks.add(next);
-        if (unreadBytes.addAndGet(next.length) > WINDOW_BYTES && !paused) {
+        if (unreadBytes.addAndGet(next.length) > windowBytes() && !paused) {
             paused = true;
             connection.read(false);
             // The reader may have emptied it before it could see that there is a pause.
             resumeIfRead();
         }
         reader.wake();
+    }
+
+    private int windowBytes() {
+        return budget == null ? WINDOW_BYTES : budget.hasSpare() ? RELAYED_WINDOW_BYTES : 0;
+    }
+
+    private byte @Nullable [] poll() {
+        byte @Nullable [] next = chunks.poll();
+        if (next != null && budget != null) {
+            budget.giveBack(next.length);
+        }
+        return next;
+    }
+
+    private void discard() {
+        while (!chunks.isEmpty()) {
+            poll();
+        }
     }
 
     /** Sets the trailers; called before the end of the body. */
@@ -113,13 +142,14 @@ final class ResponseStream extends PieceInput {
     }
 
     private void resumeIfRead() {
-        if (paused && !ended && failure == null && unreadBytes.get() <= WINDOW_BYTES / 2) {
+        if (paused && !ended && failure == null && unreadBytes.get() <= windowBytes() / 2) {
             paused = false;
             connection.read(true);
         }
     }
 
     private void closedEarly() {
+        discard();
         if (!ended && failure == null) {
             ended = true;
             reader.wake();
@@ -152,20 +182,20 @@ final class ResponseStream extends PieceInput {
     public void close() {
         if (!closed) {
             closed = true;
-            chunks.clear();
+            discard();
             loop.run(this::closedEarly);
         }
     }
 
     @Override
     protected byte @Nullable [] next() throws IOException {
-        byte @Nullable [] next = chunks.poll();
+        byte @Nullable [] next = poll();
         if (next == null) {
             await();
-            next = chunks.poll();
+            next = poll();
         }
         if (next != null) {
-            if (unreadBytes.addAndGet(-next.length) <= WINDOW_BYTES / 2 && paused) {
+            if (unreadBytes.addAndGet(-next.length) <= windowBytes() / 2 && paused) {
                 loop.run(this::resumeIfRead);
             }
             return next;

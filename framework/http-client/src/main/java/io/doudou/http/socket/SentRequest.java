@@ -9,6 +9,8 @@ import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.wire.HeadWriter;
 import io.doudou.http.wire.ScopeHeaders;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An {@link Outgoing} request with what depends on the node and on the moment of sending: its full
  * target, the time that is left, and the headers that follow from them. Immutable, and created on
@@ -24,6 +26,7 @@ final class SentRequest {
     private final long bodyBytes;
     private final long timeoutNanos;
     private final HeaderList headers;
+    private final @Nullable Relay relay;
 
     /**
      * A request to a node.
@@ -34,18 +37,55 @@ final class SentRequest {
      */
     SentRequest(
             Outgoing request, byte[] body, NodeConnections node, TimeLimit limit, long nowNanos) {
+        this(request, body, null, node, limit, nowNanos);
+    }
+
+    /**
+     * @param relay has the body of a request that a gateway passes on; null for others
+     */
+    SentRequest(
+            Outgoing request,
+            byte[] body,
+            @Nullable Relay relay,
+            NodeConnections node,
+            TimeLimit limit,
+            long nowNanos) {
+        this.relay = relay;
         this.request = request;
         this.body = body;
         this.node = node;
         this.bodyBytes =
                 switch (request.content()) {
-                    case Outgoing.Nothing _ -> mayHaveBody() ? 0 : HeadWriter.NONE;
+                    case Outgoing.Nothing _ -> relayedOrNoBytes();
                     case Outgoing.Whole _ -> body.length;
                     case Multipart upload -> upload.size();
                     case ItemBody _ -> HeadWriter.CHUNKED;
                 };
         this.timeoutNanos = limit.leftNanos(nowNanos);
         this.headers = headers(limit);
+    }
+
+    private long relayedOrNoBytes() {
+        var stream = relayedStream();
+        if (stream != null) {
+            return stream.size();
+        }
+        return body.length > 0 || mayHaveBody() ? body.length : HeadWriter.NONE;
+    }
+
+    /** Null unless a gateway passes the request on. */
+    @Nullable Relay relay() {
+        return relay;
+    }
+
+    /** Null unless a gateway passes the body on while it arrives. */
+    @Nullable RelayedBody relayedStream() {
+        return relay == null ? null : relay.stream();
+    }
+
+    /** Whether the node may switch protocols. */
+    boolean isUpgrade() {
+        return relay != null && relay.isUpgrade();
     }
 
     /** The bytes to send together with the headers; none if the body follows in pieces. */
@@ -111,7 +151,8 @@ final class SentRequest {
 
     /** The value of the {@code Host} header. */
     String authority() {
-        return node.authority();
+        var host = relay == null ? null : relay.host();
+        return host == null ? node.authority() : host;
     }
 
     /** All headers but those that the protocol writes itself. */
@@ -137,7 +178,7 @@ final class SentRequest {
     }
 
     boolean isStreaming() {
-        return request.content() instanceof ItemBody;
+        return request.content() instanceof ItemBody || relayedStream() != null;
     }
 
     private boolean mayHaveBody() {

@@ -40,6 +40,7 @@ public final class Dispatcher {
     private final RouteTable table = new RouteTable();
     private final Map<String, Endpoint> procedures = new HashMap<>();
     private RequestProtocols protocols = RequestProtocols.NONE;
+    private @Nullable Fallback fallback;
     private final Filters filters;
     private final HandlerThreads threads;
     private final String root;
@@ -104,6 +105,27 @@ public final class Dispatcher {
                 threads.watch(route.name()),
                 Endpoint.intake(route),
                 filters.gate(route));
+    }
+
+    /** Like {@link #endpointFor}, for a handler that passes requests on to another server. */
+    public Endpoint relayingEndpoint(Route route) {
+        return new Endpoint(
+                route,
+                filters.aroundRelay(route),
+                threads.watch(route.name()),
+                Endpoint.Intake.WHOLE,
+                null,
+                true);
+    }
+
+    /** Makes this the dispatcher of a gateway. Called before the first request. */
+    public void setFallback(Fallback gateway) {
+        fallback = gateway;
+    }
+
+    /** Null unless this is the dispatcher of a gateway. */
+    public @Nullable Fallback fallback() {
+        return fallback;
     }
 
     /** The endpoints that can be called as procedures, by the name of the procedure. */

@@ -16,9 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param watched names the route in the warning about CPU-bound handlers
  * @param intake how the body of a request is read
  * @param gate decides which requests run; null if all do
+ * @param relays whether another server makes the responses, which must stay as they are
  */
 public record Endpoint(
-        Route route, Handler chain, WatchedRoute watched, Intake intake, @Nullable Gate gate) {
+        Route route,
+        Handler chain,
+        WatchedRoute watched,
+        Intake intake,
+        @Nullable Gate gate,
+        boolean relays) {
+
+    /** An endpoint that makes its own responses. */
+    public Endpoint(
+            Route route, Handler chain, WatchedRoute watched, Intake intake, @Nullable Gate gate) {
+        this(route, chain, watched, intake, gate, false);
+    }
 
     /** An endpoint that admits every request. */
     public Endpoint(Route route, Handler chain, WatchedRoute watched, Intake intake) {

@@ -57,6 +57,7 @@ record ExpiringStreams(Route route, Ticker ticker) {
 
     private boolean hasValues(Response response, Body.Stream stream) {
         return stream.content() instanceof ItemStream
+                || stream.content() instanceof RelayedValues
                 || route.produces().filter(MediaType.ITEMS::equals).isPresent()
                 || response.headers().first(HeaderNames.CONTENT_TYPE).orElse("").startsWith(EVENTS);
     }

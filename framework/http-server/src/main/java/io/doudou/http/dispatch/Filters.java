@@ -7,7 +7,9 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
+import io.doudou.http.filter.Compression;
 import io.doudou.http.filter.Decompression;
+import io.doudou.http.filter.Ranges;
 import io.doudou.http.filter.UploadFilter;
 import io.doudou.http.overload.Gate;
 import io.doudou.http.overload.GateFilter;
@@ -59,13 +61,26 @@ public final class Filters {
 
     /** The handler of a route, within all filters. */
     Handler around(Route route) {
+        return around(route, builtIn);
+    }
+
+    /** The same without ranges and compression, which are up to the server that responds. */
+    Handler aroundRelay(Route route) {
+        return around(
+                route,
+                builtIn.stream()
+                        .filter(each -> !(each instanceof Ranges || each instanceof Compression))
+                        .toList());
+    }
+
+    private Handler around(Route route, List<Filter> standard) {
         var outer = new ArrayList<Filter>();
         for (var filter : around.outer()) {
             outer.add(filter.apply(route));
         }
         var inside = decompressed(route, around(around.inner(), innermost(route)));
         var handler = around(List.of(shedding(route), admission(route)), inside);
-        return around(outer, around(builtIn, catchingFailures(route, handler, this::instance)));
+        return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }
 
     private FaultResponses faults(Route route) {

@@ -14,7 +14,7 @@ public final class PieceStream extends PieceInput {
 
     private final Reply.Pieces pieces;
 
-    PieceStream(Reply.Pieces pieces) {
+    public PieceStream(Reply.Pieces pieces) {
         this.pieces = pieces;
     }
 

@@ -154,6 +154,11 @@ final class BodySender {
         trailers = FieldList.from(end.trailers());
     }
 
+    /** Begins with the smallest buffer, for a body that may be silent for long. */
+    void beginSmall() {
+        readBytes = READ_MIN;
+    }
+
     /** Sets the trailers. The frames of a protocol replace them with their own. */
     void setTrailers(FieldList headers) {
         trailers = headers;

@@ -38,6 +38,9 @@ record HandlerTask(
     /** A response in memory up to this size is sent in one piece. */
     private static final int WHOLE_BYTES_MAX = 256 << 10;
 
+    /** The memory of a stream that a gateway passes on, which counts its buffered bytes itself. */
+    private static final int RELAYED_BYTES = 2 << 10;
+
     private static final Logger LOG = System.getLogger(HandlerTask.class.getName());
 
     @Override
@@ -59,14 +62,21 @@ record HandlerTask(
 
     private @Nullable Response respond(Response response) throws IOException {
         return switch (response.body()) {
-            case Body.Stream taken when taken.content() instanceof TakenOver -> response;
+            case Body.Stream taken
+                    when taken.content() instanceof TakenOver
+                            || taken.content() instanceof Upgraded ->
+                    response;
             case Body.Stream unused when !response.mayHaveBody() -> {
                 close(unused);
                 yield response;
             }
             case Body.Stream stream when isSmall(stream) && !exchange.isHead() ->
                     response.with(new Body.Bytes(content(stream)));
-            case Body.Stream stream -> send(response, stream, MemoryBudget.SMALL_BYTES);
+            case Body.Stream stream ->
+                    send(
+                            response,
+                            stream,
+                            exchange.relays() ? RELAYED_BYTES : MemoryBudget.SMALL_BYTES);
             case Body.Bytes bytes when response.mayHaveBody() && isLarge(bytes) -> {
                 var size = bytes.content().length;
                 var in = new ByteArrayInputStream(bytes.content());
@@ -123,10 +133,14 @@ record HandlerTask(
         try {
             var size = body.size().orElse(RequestHead.UNKNOWN);
             var type = FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE);
-            var format = ItemFormat.of(type);
+            // Heartbeats and error lines are up to the server that makes the stream.
+            var format = exchange.relays() ? null : ItemFormat.of(type);
             var pieces = body.content() instanceof PieceStream stream ? stream : null;
             var out = new BodySender(exchange::onLoop, connection, budget, format, pieces, size);
             out.setTrailers(response.trailers());
+            if (exchange.relays() && size < 0) {
+                out.beginSmall();
+            }
             if (!exchange.onLoop(() -> exchange.beginStream(response, size, out))) {
                 out.abort();
             }

@@ -1,6 +1,8 @@
 package io.doudou.http.server;
 
 import io.doudou.fault.Fault;
+import io.doudou.http.FieldList;
+import io.doudou.http.Response;
 import io.doudou.http.inbound.HeldBytes;
 import io.doudou.http.inbound.RequestHead;
 import io.doudou.http.memory.MemoryBudget;
@@ -27,6 +29,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = System.getLogger(Http1Connection.class.getName());
 
     private final Supplier<ServerParts> source;
+    private final ServerLoop serverLoop;
+    private final Channel channel;
     private final Http1Input input;
     private final Http1Output output;
     private final Http1Lifecycle lifecycle;
@@ -43,6 +47,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         var parts = source.get();
         var persistence = new Http1Persistence(serverLoop, parts.limits().ageNanos());
         this.source = source;
+        this.serverLoop = serverLoop;
+        this.channel = channel;
         this.input = new Http1Input(parts.limits());
         this.output = new Http1Output(channel, serverLoop, new HeldBytes(parts.budget()));
         this.lifecycle =
@@ -111,6 +117,17 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         output.keepAlive();
         exclusive.beginTakeover(takeover.call(head, parts.threads().watch("connections")));
         decode();
+    }
+
+    /** Sends the response that accepts a WebSocket, and leaves the connection to a tunnel. */
+    void tunnel(Response accepted, Upgraded upgraded) {
+        output.flush();
+        // Counted before the exchange ends, so that a draining server waits for it.
+        var tunnel = new WebSocketTunnel(source.get(), serverLoop, channel, upgraded);
+        var early = input.takeAll();
+        lifecycle.leave();
+        channel.pipeline().replace(this, null, tunnel);
+        tunnel.begin(FieldList.of(accepted.headers()), early);
     }
 
     /** Decodes buffered input. A reentrant call leaves the work to the outermost one. */

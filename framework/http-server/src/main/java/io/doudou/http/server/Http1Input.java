@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * Keeps the bytes that an HTTP/1 connection has received, and decodes them step by step. Confined
@@ -118,6 +119,14 @@ final class Http1Input {
 
     boolean isRefused() {
         return isRefused;
+    }
+
+    /** Removes the bytes that were not decoded; the caller releases them. */
+    List<ByteBuf> takeAll() {
+        var all = List.copyOf(buffers);
+        buffers.clear();
+        bytes = 0;
+        return all;
     }
 
     /** Releases the bytes that were not decoded. */

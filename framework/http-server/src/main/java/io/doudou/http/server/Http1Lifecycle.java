@@ -203,6 +203,13 @@ final class Http1Lifecycle implements ServerLoop.Member {
         }
     }
 
+    /** Ends the exchange and HTTP on this connection, whose socket stays open for a tunnel. */
+    void leave() {
+        state = State.CLOSED;
+        clearExchange();
+        output.release();
+    }
+
     private void clearExchange() {
         exchange = null;
         output.reserveHeaderMemory(0);

@@ -95,6 +95,10 @@ final class Http1Responder implements ExchangeConnection {
             connection.takeOver(exchange.head(), taken);
             return;
         }
+        if (Upgraded.of(response) instanceof Upgraded upgraded) {
+            connection.tunnel(response, upgraded);
+            return;
+        }
         closeIfBodyUnread(exchange);
         output.writeWhole(response, exchange.isHead(), persistence.announce(exchange));
         finish();

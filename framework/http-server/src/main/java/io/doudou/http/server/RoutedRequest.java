@@ -6,6 +6,7 @@ import io.doudou.http.FieldList;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.dispatch.Endpoint;
+import io.doudou.http.dispatch.Fallback;
 import io.doudou.http.dispatch.Negotiation;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.dispatch.RouteTable;
@@ -49,11 +50,16 @@ final class RoutedRequest {
     /**
      * Selects the endpoint: that of a protocol which admits the request, or else that of its path.
      *
+     * @param peer the address of the connection's other end
      * @throws Fault when the target is malformed, or the route cannot serve the media types
      */
-    void route() {
+    void route(String peer) {
         if (!id.equals(headers.get(HeaderNames.REQUEST_ID))) {
             headers.set(HeaderNames.REQUEST_ID, id);
+        }
+        var fallback = parts.dispatcher().fallback();
+        if (fallback != null && routeBy(fallback, peer)) {
+            return;
         }
         var call = parts.dispatcher().protocolRequest(head);
         target = Target.of(head.target());
@@ -63,6 +69,18 @@ final class RoutedRequest {
             found = parts.dispatcher().find(head.method(), target);
             Negotiation.check(endpoint().route(), headers, head.hasBody());
         }
+    }
+
+    private boolean routeBy(Fallback fallback, String peer) {
+        target = Target.of(head.target());
+        var choice = fallback.choose(head, target, head.bodyBytes(), peer);
+        if (choice == null) {
+            return false;
+        }
+        found = choice.found();
+        protocol = choice.protocol();
+        Negotiation.check(endpoint().route(), headers, head.hasBody());
+        return true;
     }
 
     /** Selects a call that has taken over the connection. */

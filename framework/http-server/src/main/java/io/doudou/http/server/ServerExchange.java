@@ -13,6 +13,7 @@ import io.netty.buffer.ByteBuf;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.RejectedExecutionException;
@@ -86,6 +87,11 @@ final class ServerExchange implements NearDeadlines.Watched {
         return request.isReconnecting();
     }
 
+    /** Whether another server makes the response. Called by the handler's thread, too. */
+    boolean relays() {
+        return request.endpoint().relays();
+    }
+
     boolean isBodyEnded() {
         return body.isEnded();
     }
@@ -100,7 +106,7 @@ final class ServerExchange implements NearDeadlines.Watched {
     /** Called when the headers have arrived: selects the route and how to read the body. */
     void begin() {
         try {
-            request.route();
+            request.route(connection.remoteAddress());
             timeouts.setCallerTimeout(request.adoptCallerTimeout());
             receive(request.endpoint().intake());
         } catch (Fault refusal) {
@@ -190,8 +196,20 @@ final class ServerExchange implements NearDeadlines.Watched {
 
     /** Starts a handler that reads the body while it arrives. */
     private void startReading(Body.Stream content) {
+        if (relays() && head().expectsContinue()) {
+            // The other server decides whether it wants the body.
+            var asking = new AskingInput(content.content(), () -> onLoop(this::continueIfRunning));
+            start(new Body.Stream(content.size(), asking));
+            return;
+        }
         sendContinue();
         start(content);
+    }
+
+    private void continueIfRunning() {
+        if (state == State.RUNNING) {
+            sendContinue();
+        }
     }
 
     private void start(Body content) {
@@ -265,6 +283,9 @@ final class ServerExchange implements NearDeadlines.Watched {
         if (taken != null) {
             taken.close();
         }
+        if (Upgraded.of(unsent) instanceof Upgraded upgraded) {
+            upgraded.close();
+        }
     }
 
     /** The handler has begun to send a body. */
@@ -293,14 +314,17 @@ final class ServerExchange implements NearDeadlines.Watched {
     void failStream(Throwable failure) {
         if (state == State.RESPONDING && streamed != null) {
             state = State.DONE;
-            LOG.log(
-                    Level.ERROR,
+            var message =
                     "the response to request "
                             + request.id()
                             + " to "
                             + request.path()
-                            + " failed while its body was sent, so the client gets only a part",
-                    failure);
+                            + " failed while its body was sent, so the client gets only a part";
+            if (relays() && failure instanceof IOException) {
+                LOG.log(Level.WARNING, message + ": " + failure.getMessage());
+            } else {
+                LOG.log(Level.ERROR, message, failure);
+            }
             streamed.abort();
         }
     }

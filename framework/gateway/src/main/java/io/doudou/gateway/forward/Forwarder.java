@@ -1,0 +1,144 @@
+package io.doudou.gateway.forward;
+
+import io.doudou.app.gateway.GatewayHook;
+import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+import io.doudou.http.HttpOptions;
+import io.doudou.http.dispatch.Dispatcher;
+import io.doudou.http.dispatch.Endpoint;
+import io.doudou.http.dispatch.Fallback;
+import io.doudou.http.dispatch.RouteTable;
+import io.doudou.http.dispatch.Target;
+import io.doudou.http.text.AddressRanges;
+import io.doudou.http.text.CorsOrigins;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.protocol.Head;
+import io.doudou.registry.Registry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+
+/**
+ * The data path of a gateway: takes the requests that the gateway's own routes leave, and passes
+ * them through the filters to a node. Thread-safe.
+ */
+public final class Forwarder implements Fallback {
+
+    /** A body up to this size is read before it is sent, which saves a thread. */
+    private static final int WHOLE_BYTES_MAX = 64 << 10;
+
+    private final Dispatcher dispatcher;
+    private final Router router;
+    private final ClientHeaders clientHeaders;
+    private final SocketHandshake handshake;
+    private final Forwarding.Shared shared;
+    private final long wholeBytesMax;
+
+    private Forwarder(GatewayHook.Parts parts, Registry nodes, Router router) {
+        var settings = parts.settings();
+        this.dispatcher = parts.server().dispatcher();
+        this.router = router;
+        this.clientHeaders =
+                new ClientHeaders(AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES)));
+        this.handshake =
+                new SocketHandshake(
+                        CorsOrigins.of(
+                                settings.get(HttpOptions.CORS_ORIGINS),
+                                settings.get(HttpOptions.CORS_CREDENTIALS)));
+        this.shared =
+                new Forwarding.Shared(
+                        parts.clients().relays(nodes),
+                        router,
+                        ServiceHeaders.create(),
+                        parts.server().budget(),
+                        settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
+                        parts.ticker());
+        this.wholeBytesMax =
+                Math.min(
+                        WHOLE_BYTES_MAX,
+                        Math.min(
+                                settings.get(HttpOptions.BODY_BYTES_MAX),
+                                settings.get(HttpOptions.UPLOAD_BYTES_MAX)));
+    }
+
+    /**
+     * Makes an application forward requests, before its port opens. It ends with the application.
+     *
+     * @param nodes has the nodes of all destinations, at addresses without a path; never blocks
+     */
+    public static Forwarder open(GatewayHook.Parts parts, Registry nodes, Router router) {
+        var forwarder = new Forwarder(parts, nodes, router);
+        forwarder.dispatcher.setFallback(forwarder);
+        return forwarder;
+    }
+
+    @Override
+    public @Nullable Choice choose(Head head, Target target, long bodyBytes, String peer) {
+        clientHeaders.clean(head.headers(), peer);
+        if (dispatcher.hasRoute(head.method(), target.path())) {
+            return null;
+        }
+        var kind = Kind.of(head);
+        try {
+            return chosen(head, kind, bodyBytes);
+        } catch (Fault refusal) {
+            return choice(head, kind, dispatcher.refusing(head.method(), target, refusal));
+        }
+    }
+
+    private @Nullable Choice chosen(Head head, Kind kind, long bodyBytes) {
+        return switch (router.match(head)) {
+            case null -> {
+                if (kind == Kind.GRPC) {
+                    throw new Fault(501, "procedure.unknown", "No public method has this name.");
+                }
+                yield null;
+            }
+            case Match.Local local ->
+                    choice(
+                            head,
+                            kind,
+                            new RouteTable.Found(
+                                    local.entry().endpoint(dispatcher, false), local.variables()));
+            case Match.Forward forward ->
+                    choice(
+                            head,
+                            kind,
+                            new RouteTable.Found(
+                                    forwarding(head, kind, bodyBytes, forward), Map.of()));
+        };
+    }
+
+    private static Choice choice(Head head, Kind kind, RouteTable.Found found) {
+        return new Choice(
+                found, kind == Kind.GRPC ? new GrpcCall(found.endpoint(), head.headers()) : null);
+    }
+
+    private Endpoint forwarding(Head head, Kind kind, long bodyBytes, Match.Forward forward) {
+        shared.headers().checkNoLoop(head.headers());
+        ClientHeaders.checkUnambiguous(head.headers());
+        if (kind == Kind.WEBSOCKET) {
+            handshake.admit(head.headers(), bodyBytes, forward.destination().keepsHost());
+        }
+        var filtered = forward.entry().endpoint(dispatcher, true);
+        var forwarding = new Forwarding(shared, head, kind, forward.destination(), filtered);
+        return new Endpoint(
+                filtered.route(),
+                forwarding,
+                filtered.watched(),
+                intake(head.headers(), kind, bodyBytes),
+                null,
+                true);
+    }
+
+    private Endpoint.Intake intake(HeaderList headers, Kind kind, long bodyBytes) {
+        if (kind == Kind.GRPC || (bodyBytes < 0 && ServiceResponses.hasLines(headers))) {
+            return Endpoint.Intake.FRAMES;
+        }
+        var isSmall = bodyBytes >= 0 && bodyBytes <= wholeBytesMax;
+        return isSmall && headers.get(HeaderNames.EXPECT) == null
+                ? Endpoint.Intake.WHOLE
+                : Endpoint.Intake.STREAMED;
+    }
+}

@@ -1,0 +1,229 @@
+package io.doudou.gateway.forward;
+
+import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
+import io.doudou.call.login.Logout;
+import io.doudou.fault.Cancelled;
+import io.doudou.fault.Fault;
+import io.doudou.fault.ServiceException;
+import io.doudou.fault.Unknown;
+import io.doudou.http.Body;
+import io.doudou.http.FieldList;
+import io.doudou.http.Handler;
+import io.doudou.http.Outgoing;
+import io.doudou.http.Request;
+import io.doudou.http.Response;
+import io.doudou.http.client.RelayClients;
+import io.doudou.http.client.RelayedCall;
+import io.doudou.http.dispatch.Endpoint;
+import io.doudou.http.memory.MemoryBudget;
+import io.doudou.http.protocol.PieceStream;
+import io.doudou.http.server.Upgraded;
+import io.doudou.http.socket.Failover;
+import io.doudou.http.socket.Relay;
+import io.doudou.http.socket.RelayedBody;
+import io.doudou.http.socket.TimeLimit;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.protocol.Head;
+import io.doudou.registry.Node;
+import io.doudou.time.Ticker;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One request on its way to a service. It is on both sides of the filters: outside, it makes a
+ * WebSocket or a gRPC response of their result; inside, it sends the request. Confined to the
+ * handler's thread.
+ */
+final class Forwarding implements Handler {
+
+    /**
+     * What all requests of a gateway share.
+     *
+     * @param timeoutNanos how long a service may take to begin its response
+     */
+    record Shared(
+            RelayClients clients,
+            Router router,
+            ServiceHeaders headers,
+            MemoryBudget budget,
+            long timeoutNanos,
+            Ticker ticker) {}
+
+    private static final ScopedValue<Forwarding> CURRENT = ScopedValue.newInstance();
+    private static final byte[] NOTHING = {};
+
+    /** The call ends so much before the request does, so that a silent node counts as failing. */
+    private static final long MARGIN_NANOS_MAX = 100_000_000;
+
+    private final Shared shared;
+    private final Head head;
+    private final Kind kind;
+    private final Destination destination;
+    private final Endpoint filtered;
+    private @Nullable Relay relay;
+    private BooleanSupplier hasLoginEnded = () -> false;
+
+    /**
+     * @param filtered the filters around {@link #current}
+     */
+    Forwarding(Shared shared, Head head, Kind kind, Destination destination, Endpoint filtered) {
+        this.shared = shared;
+        this.head = head;
+        this.kind = kind;
+        this.destination = destination;
+        this.filtered = filtered;
+    }
+
+    /** The innermost handler: sends the request that the filters have let through. */
+    static Response current(Request request) {
+        return CURRENT.get().send(request);
+    }
+
+    @Override
+    public Response handle(Request request) throws Exception {
+        try {
+            var response =
+                    ScopedValue.where(CURRENT, this).call(() -> filtered.chain().handle(request));
+            return relay == null ? response : outgoing(response, relay);
+        } catch (Throwable failure) {
+            closeRelay();
+            throw failure;
+        }
+    }
+
+    /**
+     * A filter may have replaced the response, so only the relay's end is sure to cancel the call.
+     */
+    private Response outgoing(Response response, Relay sent) {
+        if (response.body() instanceof Body.Stream stream) {
+            var content =
+                    kind == Kind.GRPC
+                            ? new PieceStream(new GrpcMessages(stream.content(), sent))
+                            : new ClosingInput(stream.content(), sent);
+            return response.with(
+                    new Body.Stream(
+                            kind == Kind.GRPC ? OptionalLong.empty() : stream.size(), content));
+        }
+        var socket = response.status() == 200 ? sent.takeSwitched() : null;
+        sent.close();
+        return socket == null
+                ? response
+                : response.with(
+                        new Body.Stream(OptionalLong.of(0), new Upgraded(socket, hasLoginEnded)));
+    }
+
+    private void closeRelay() {
+        if (relay != null) {
+            relay.close();
+        }
+    }
+
+    private Response send(Request request) {
+        closeRelay();
+        var sent = relay(request);
+        relay = sent;
+        if (kind == Kind.WEBSOCKET) {
+            hasLoginEnded = loginEnd(shared.ticker());
+        }
+        var headers = shared.headers().of(request, kind, destination);
+        var outgoing =
+                new Outgoing(
+                        filtered.route().name(),
+                        head.method(),
+                        destination.target(),
+                        "",
+                        headers,
+                        Outgoing.Nothing.HERE,
+                        destination.idempotent(),
+                        Optional.empty());
+        var call = new RelayedCall(sent, destination.nodes(), this::presentNodes);
+        var limit = limit(request.body() instanceof Body.Stream);
+        try {
+            var response =
+                    shared.clients()
+                            .send(destination.service(), kind == Kind.GRPC, outgoing, call, limit);
+            return ServiceResponses.of(response, head.method(), kind, sent.isSwitched());
+        } catch (ServiceException failure) {
+            throw forClient(failure, limit);
+        }
+    }
+
+    private Relay relay(Request request) {
+        var host =
+                destination.keepsHost()
+                        ? FieldList.of(request.headers()).get(HeaderNames.HOST)
+                        : null;
+        var whole = request.body() instanceof Body.Bytes bytes ? bytes.content() : NOTHING;
+        var stream =
+                request.body() instanceof Body.Stream body
+                        ? new RelayedBody(body.content(), body.size(), shared.budget())
+                        : null;
+        return new Relay(whole, stream, host, kind == Kind.WEBSOCKET, shared.budget());
+    }
+
+    /** Static, so that an open WebSocket does not keep its request in memory. */
+    private static BooleanSupplier loginEnd(Ticker ticker) {
+        var expiry = Caller.current().expiry();
+        var logout = Logout.current();
+        return () ->
+                (expiry.isPresent() && !ticker.now().isBefore(expiry.get()))
+                        || (logout.isPresent() && logout.get().getAsBoolean());
+    }
+
+    /** The nodes for a retry: the present ones, if the request would still go the same way. */
+    private List<Node> presentNodes() {
+        try {
+            return shared.router().match(head) instanceof Match.Forward(var _, var now)
+                            && now.service().equals(destination.service())
+                            && now.target().equals(destination.target())
+                            && now.mark().equals(destination.mark())
+                    ? now.nodes()
+                    : destination.nodes();
+        } catch (Fault noNode) {
+            return destination.nodes();
+        }
+    }
+
+    /** The time until the response begins. For a streamed body, it counts from the body's end. */
+    private TimeLimit limit(boolean isStreamed) {
+        var now = shared.ticker().nanos();
+        var deadline = CallScope.current().deadlineNanos();
+        var left =
+                isStreamed || kind == Kind.GRPC || deadline.isEmpty()
+                        ? shared.timeoutNanos()
+                        : deadline.getAsLong() - now;
+        var end = now + left - Math.min(left / 20, MARGIN_NANOS_MAX);
+        // Only plain requests tell the service: a WebSocket has no end, and gRPC its own header.
+        return new TimeLimit(
+                end,
+                false,
+                "no response within GDD_HTTP_REQUEST_TIMEOUT",
+                Failover.NONE,
+                kind != Kind.HTTP);
+    }
+
+    /** The server logs the failure with its node, and shows the client only what kind it is. */
+    private static ServiceException forClient(ServiceException failure, TimeLimit limit) {
+        if (failure instanceof Cancelled
+                && failure.getCause() != null
+                && !(failure.getCause() instanceof InterruptedException)) {
+            // The body of the request could not be read.
+            return failure.getCause() instanceof Fault ofBody
+                    ? ofBody
+                    : new Unknown(String.valueOf(failure.getCause().getMessage()), failure);
+        }
+        if (failure instanceof Unknown
+                && String.valueOf(failure.getMessage()).endsWith(limit.description())) {
+            var late = new Fault(504, "request.timeout", "The request timed out.");
+            late.initOrigin(failure.service(), failure.node());
+            return late;
+        }
+        return failure;
+    }
+}
