@@ -1,8 +1,10 @@
 /** Pages and endpoints for the people who operate a service. */
-// Prometheus has only automatic modules.
-@SuppressWarnings("requires-automatic")
+// Prometheus has only automatic modules, and the gateway is compiled later.
+@SuppressWarnings({"requires-automatic", "module", "exports"})
 module io.doudou.management {
     exports io.doudou.management;
+    exports io.doudou.management.openapi to
+            io.doudou.gateway;
 
     requires transitive io.doudou.http;
     requires static java.sql;

@@ -441,7 +441,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         if (authenticators.isEmpty()) {
             LoginCheck.withoutLogin(settings, options, services);
         }
-        if (credentials.isEnabled()) {
+        if (credentials.isEnabled() && gateway.isEmpty()) {
             credentials.checkLists(services);
         }
         admission = Admission.of(authenticators, settings, ticker);
@@ -470,9 +470,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                         served,
                         shedding,
                         credentials,
-                        gateway.isEmpty()
-                                ? null
-                                : new GatewaySetup(gateway.get(), new View().logins()),
+                        gateway.isEmpty() ? null : new GatewaySetup(gateway.get(), new View()),
                         ticker);
         var routes = setup.routes();
         var parts = setup.open(routes, protocols, observers, subscriptions, random, () -> ready);

@@ -1,21 +1,18 @@
 package io.doudou.app;
 
 import io.doudou.app.gateway.GatewayHook;
-import io.doudou.http.LoginScheme;
 import io.doudou.http.Route;
+import io.doudou.http.Surface;
 import io.doudou.http.broker.HttpBroker;
 import io.doudou.http.server.ServerParts;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * The steps in which the server of a gateway differs from that of a service.
- *
- * @param logins empty if callers cannot log in
- */
-record GatewaySetup(GatewayHook hook, List<LoginScheme> logins) {
+/** The steps in which the server of a gateway differs from that of a service. */
+record GatewaySetup(GatewayHook hook, Surface.Mounted application) {
 
     /** The routes on the public port. Rate limits may name others, which come and go. */
     List<Route> routes(ServerSetup setup) {
@@ -25,9 +22,17 @@ record GatewaySetup(GatewayHook hook, List<LoginScheme> logins) {
     }
 
     /**
-     * @throws IllegalArgumentException if events would have to arrive on the public port
+     * @throws IllegalArgumentException if events would have to arrive on the public port, or if a
+     *     login is only half configured
      */
     void open(ServerSetup setup, ServerParts server, Subscriptions subscriptions) {
+        var logins = application.logins();
+        if (logins.isEmpty()) {
+            LoginCheck.withoutLogin(
+                    setup.settings(),
+                    application.options(),
+                    () -> Optional.of("every public method without an access rule"));
+        }
         var connections = setup.connections();
         if (connections.broker() instanceof HttpBroker && !subscriptions.isEmpty()) {
             throw new IllegalArgumentException(

@@ -9,6 +9,7 @@ import io.doudou.option.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Stops the start of a service that would be open although its settings ask for a login. */
 final class LoginCheck {
@@ -56,11 +57,17 @@ final class LoginCheck {
      *     access rule would be open
      */
     static void withoutLogin(Settings settings, List<Option<?>> options, List<Routes> services) {
+        withoutLogin(settings, options, () -> firstOpen(services));
+    }
+
+    /** As above, with a function that names the first method without an access rule. */
+    static void withoutLogin(
+            Settings settings, List<Option<?>> options, Supplier<Optional<String>> firstOpen) {
         var asking = request(settings, options);
         if (asking.isEmpty() || settings.get(AccessOptions.DEFAULT) == Otherwise.ANYONE) {
             return;
         }
-        var open = firstOpen(services);
+        var open = firstOpen.get();
         if (open.isPresent()) {
             throw new IllegalArgumentException(
                     "%s, but callers have no way to log in, so %s would be open to anyone;"

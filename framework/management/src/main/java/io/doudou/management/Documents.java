@@ -10,6 +10,8 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.Surface;
+import io.doudou.management.openapi.LoginDocument;
+import io.doudou.management.openapi.OpenApiMerge;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -268,9 +268,7 @@ public final class Dispatcher {
                     : endpointWith(method, target, refusal(noPath()));
         }
         if (pathEndpoints != null) {
-            return method.equals("OPTIONS")
-                    ? endpointWith(method, target, options(pathEndpoints.allow()))
-                    : endpointWith(method, target, notAllowed(target, pathEndpoints.allow()));
+            return allowing(method, target, pathEndpoints.allow());
         }
         var other = withOtherSlash(target);
         if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
@@ -283,6 +281,12 @@ public final class Dispatcher {
         return method.equals("GET") || method.equals("HEAD")
                 ? endpointWith(method, target, redirect(other))
                 : find(method, other);
+    }
+
+    /** An endpoint for a verb that a path does not have, which names those that it has. */
+    public RouteTable.Found allowing(String method, Target target, String allow) {
+        var handler = method.equals("OPTIONS") ? options(allow) : notAllowed(target, allow);
+        return endpointWith(method, target, handler);
     }
 
     private static Fault noPath() {

@@ -1,36 +1,44 @@
-package io.doudou.management;
+package io.doudou.management.openapi;
 
 import io.doudou.codec.tree.Json;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Merges the OpenAPI documents of several services. Equal components (schemas, responses) are kept
  * once. If two different ones have the same name, the later one gets the name of its service as a
- * prefix; so do operation ids.
+ * prefix, and a number if that is taken too; so do operation ids. Paths that differ only in the
+ * names of their variables become one.
  */
-final class OpenApiMerge {
+public final class OpenApiMerge {
 
     private static final Json VERSION_DEFAULT = new Json.Text("3.0.3");
 
+    private static final String SCHEMES = "securitySchemes";
+    private static final String SECURITY = "security";
+    private static final Pattern VARIABLE = Pattern.compile("\\{([^}]*)}");
+
     private final Json.Members paths = Json.object();
     private final Json.Members components = Json.object();
-    private final Set<Json> tags = new LinkedHashSet<>();
-    private final Set<Json> operationIds = new HashSet<>();
+    private final Map<String, String> pathsByShape = new HashMap<>();
+    private final Map<Json, Json> tags = new LinkedHashMap<>();
+    private final Set<String> operationIds = new HashSet<>();
 
     private OpenApiMerge() {}
 
     /** The document of one service. */
-    record Part(String service, Json document) {}
+    public record Part(String service, Json document) {}
 
     /** Merges documents; a single one is returned unchanged. */
-    static Json of(List<Part> parts) {
+    public static Json of(List<Part> parts) {
         if (parts.size() == 1) {
             return parts.getFirst().document();
         }
@@ -47,7 +55,7 @@ final class OpenApiMerge {
                 .put(
                         "info",
                         Json.object().put("title", title).put("version", serviceVersions(parts)))
-                .put("tags", List.copyOf(tags))
+                .put("tags", List.copyOf(tags.values()))
                 .put("paths", paths)
                 .put("components", components);
     }
@@ -73,9 +81,9 @@ final class OpenApiMerge {
             addSection(section.getKey(), section.getValue(), renamed);
         }
         for (var path : document.at("paths").members().entrySet()) {
-            addPath(path.getKey(), withRefs(path.getValue(), renamed), part);
+            addPath(path.getKey(), withRefs(path.getValue(), renamed), part, renamed);
         }
-        tags.addAll(document.at("tags").elements());
+        document.at("tags").elements().forEach(tag -> tags.putIfAbsent(tag.at("name"), tag));
     }
 
     /**
@@ -100,8 +108,24 @@ final class OpenApiMerge {
             String section, String name, Json own, Part part, Map<String, String> renamed) {
         var known = components.at(section, name);
         if (!known.isNull() && !known.equals(withRefs(own, renamed))) {
-            renamed.put(reference(section, name), reference(section, part.service() + "." + name));
+            Predicate<String> isTaken =
+                    other ->
+                            components.at(section).has(other)
+                                    || part.document().at("components", section).has(other)
+                                    || renamed.containsValue(reference(section, other));
+            renamed.putIfAbsent(
+                    reference(section, name), reference(section, prefixed(name, part, isTaken)));
         }
+    }
+
+    /** A name that is not taken, of the characters that components may have. */
+    private static String prefixed(String name, Part part, Predicate<String> isTaken) {
+        var first = part.service().replaceAll("[^\\w.-]", "_") + "." + name;
+        var candidate = first;
+        for (int number = 2; isTaken.test(candidate); number++) {
+            candidate = first + number;
+        }
+        return candidate;
     }
 
     private static String reference(String section, String name) {
@@ -122,18 +146,73 @@ final class OpenApiMerge {
         components.put(section, all);
     }
 
-    private void addPath(String path, Json item, Part part) {
+    private void addPath(String own, Json item, Part part, Map<String, String> renamed) {
+        var path = pathsByShape.computeIfAbsent(VARIABLE.matcher(own).replaceAll("{}"), _ -> own);
         var merged = paths.at(path).copy();
         item.members()
-                .forEach((verb, operation) -> merged.put(verb, withUniqueId(operation, part)));
+                .forEach(
+                        (verb, operation) -> {
+                            var secured =
+                                    withSecurity(withUniqueId(operation, part), part, renamed);
+                            merged.put(verb, withVariables(secured, own, path));
+                        });
         paths.put(path, merged);
     }
 
     private Json withUniqueId(Json operation, Part part) {
         var id = operation.at("operationId");
-        return id.isNull() || operationIds.add(id)
-                ? operation
-                : operation.copy().put("operationId", part.service() + "." + id.text());
+        if (id.isNull() || operationIds.add(id.text())) {
+            return operation;
+        }
+        var unique = prefixed(id.text(), part, operationIds::contains);
+        operationIds.add(unique);
+        return operation.copy().put("operationId", unique);
+    }
+
+    /** Requirements name their schemes without a reference, and a document may have defaults. */
+    private static Json withSecurity(Json operation, Part part, Map<String, String> renamed) {
+        var own = operation.has(SECURITY) ? operation.at(SECURITY) : part.document().at(SECURITY);
+        if (own.isNull() || !operation.has("responses")) {
+            return operation;
+        }
+        var all = own.elements().stream().map(each -> withSchemeNames(each, renamed)).toList();
+        return operation.copy().put(SECURITY, all);
+    }
+
+    private static Json withSchemeNames(Json requirement, Map<String, String> renamed) {
+        var copy = Json.object();
+        requirement
+                .members()
+                .forEach(
+                        (name, scopes) -> {
+                            var old = reference(SCHEMES, name);
+                            var now = renamed.getOrDefault(old, old);
+                            copy.put(now.substring(reference(SCHEMES, "").length()), scopes);
+                        });
+        return copy;
+    }
+
+    /** Renames the path parameters of an operation that moves to an equivalent path. */
+    private static Json withVariables(Json operation, String from, String to) {
+        if (from.equals(to) || !operation.has("parameters")) {
+            return operation;
+        }
+        var parameters =
+                operation.at("parameters").elements().stream()
+                        .map(each -> withName(each, variables(from), variables(to)))
+                        .toList();
+        return operation.copy().put("parameters", parameters);
+    }
+
+    private static Json withName(Json parameter, List<String> from, List<String> to) {
+        var at = from.indexOf(parameter.at("name").text());
+        return at >= 0 && parameter.at("in").text().equals("path")
+                ? parameter.copy().put("name", to.get(at))
+                : parameter;
+    }
+
+    private static List<String> variables(String path) {
+        return VARIABLE.matcher(path).results().map(found -> found.group(1)).toList();
     }
 
     private static Json withRefs(Json tree, Map<String, String> renamed) {

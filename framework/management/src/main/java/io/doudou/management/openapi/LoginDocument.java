@@ -1,4 +1,4 @@
-package io.doudou.management;
+package io.doudou.management.openapi;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.http.Access;
@@ -13,7 +13,7 @@ import java.util.Map;
  * Adds the configured login methods to an OpenAPI document, in which the generator has only marked
  * the operations that need a login.
  */
-final class LoginDocument {
+public final class LoginDocument {
 
     /** The name that the generator uses for any login method. */
     private static final String ANY = "login";
@@ -36,12 +36,12 @@ final class LoginDocument {
 
     private final List<LoginScheme> schemes;
 
-    LoginDocument(List<LoginScheme> schemes) {
+    public LoginDocument(List<LoginScheme> schemes) {
         this.schemes = List.copyOf(schemes);
     }
 
     /** Adds the login methods to a service's document; unchanged if none is configured. */
-    Json of(Json document, List<Route> routes) {
+    public Json of(Json document, List<Route> routes) {
         if (schemes.isEmpty()) {
             return document;
         }
