@@ -15,9 +15,11 @@ module io.doudou.core {
     exports io.doudou.codec;
     exports io.doudou.codec.binary;
     exports io.doudou.codec.tree to
+            io.doudou.app,
             io.doudou.gateway,
             io.doudou.generator,
             io.doudou.http.api,
+            io.doudou.http.server,
             io.doudou.management,
             io.doudou.openapi,
             io.doudou.testkit;

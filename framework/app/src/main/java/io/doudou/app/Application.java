@@ -445,6 +445,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             credentials.checkLists(services);
         }
         admission = Admission.of(authenticators, settings, ticker);
+        var declared = List.copyOf(services);
         if (admission.isEnabled()) {
             var defaultAccess =
                     authenticators.isEmpty()
@@ -464,6 +465,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                         connections,
                         live,
                         services,
+                        declared,
                         mount,
                         filters,
                         admission,

@@ -10,6 +10,7 @@ import io.doudou.http.Multipart;
 import io.doudou.http.Outgoing;
 import io.doudou.http.Response;
 import io.doudou.http.client.Client;
+import io.doudou.http.dispatch.NestedCalls;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.server.ServerParts;
 import io.doudou.http.socket.NodeResponse;
@@ -86,7 +87,9 @@ record InProcessClient(
         var body = body(request.content(), headers);
         var isStreamed = false;
         try (var watch = watchdog.watch(effectiveLimit)) {
-            var response = response(request, headers, body);
+            var response =
+                    NestedCalls.run(
+                            service, request.name(), () -> response(request, headers, body));
             if (watch.hasInterrupted() || effectiveLimit.leftNanos(ticker.nanos()) <= 0) {
                 close(response.body());
                 throw effectiveLimit.timeoutError(request.name() + " of " + label());

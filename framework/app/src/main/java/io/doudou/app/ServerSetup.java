@@ -35,6 +35,7 @@ import java.util.random.RandomGenerator;
  * and chooses the address to register.
  *
  * @param live the open ports of live reload; empty in production
+ * @param declared the services before they got the default access rule
  * @param mount the routes and filters of management extensions
  * @param filters those of the program
  * @param served the routes of the services, with their versions merged
@@ -45,6 +46,7 @@ record ServerSetup(
         Connections connections,
         Optional<LivePort> live,
         List<Routes> services,
+        List<Routes> declared,
         ManagementExtensions.Mounted mount,
         List<Filter> filters,
         Admission admission,
@@ -87,7 +89,7 @@ record ServerSetup(
         var inFlight = new InFlight();
         var parts = ServerParts.of(settings, ticker, routes, filterSettings(observers, inFlight));
         var dispatcher = parts.dispatcher();
-        var announced = announced();
+        var announced = named(services);
         var codecs = connections.codecs();
         Function<String, ServedRoutes> served =
                 name ->
@@ -99,11 +101,15 @@ record ServerSetup(
         } else {
             gateway.open(this, parts, subscriptions);
         }
+        var published = publish(parts, protocols);
         var server = connections.isShared() ? new NoPort() : listen(parts, inFlight);
         var transportListener = incoming.listenOnTransport(connections.callProtocols());
         var address = address(server, incoming, transportListener).withManagementPort(server);
         if (gateway != null) {
             address = gateway.marked(address);
+        }
+        if (published != null) {
+            address = published.marked(address, advertised(server.address()));
         }
         return RunningParts.of(
                 settings,
@@ -115,6 +121,23 @@ record ServerSetup(
                 services,
                 credentials,
                 ticker);
+    }
+
+    /** Serves the description of the public routes; null if a gateway can reach none. */
+    private @Nullable PublicAnnouncement publish(ServerParts parts, Protocols protocols) {
+        if (!parts.dispatcher().hasPublicRoutes() || gateway != null || connections.isShared()) {
+            return null;
+        }
+        var dispatcher = parts.dispatcher();
+        var description =
+                new PublicDescription(
+                        named(declared),
+                        dispatcher.root(),
+                        List.copyOf(protocols.enabled()),
+                        ticker.now().toEpochMilli());
+        var published = new PublicAnnouncement(description, parts.threads());
+        dispatcher.setProtocols(published.before(dispatcher.protocols()));
+        return published;
     }
 
     private FilterSettings filterSettings(Observers observers, InFlight inFlight) {
@@ -134,11 +157,9 @@ record ServerSetup(
     }
 
     /** The services under their registered names. */
-    private List<Routes> announced() {
+    private List<Routes> named(List<Routes> all) {
         var name = settings.get(ApplicationOptions.SERVICE_NAME);
-        return name.isEmpty() || services.size() != 1
-                ? services
-                : List.of(services.getFirst().named(name));
+        return name.isEmpty() || all.size() != 1 ? all : List.of(all.getFirst().named(name));
     }
 
     private Listening listen(ServerParts parts, InFlight inFlight) {

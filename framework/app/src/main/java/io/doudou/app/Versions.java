@@ -7,6 +7,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.http.dispatch.GatewayMark;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,6 +87,7 @@ final class Versions {
             // Procedure names differ between versions.
             route.procedure().ifPresent(_ -> all.add(withoutPath(route)));
         }
+        var hasPublic = byVersion.values().stream().anyMatch(Route::isPublic);
         var merged =
                 new Route(
                         first.name(),
@@ -93,9 +95,10 @@ final class Versions {
                         first.path(),
                         first.consumes(),
                         first.produces(),
-                        new VersionSelector(key.header(), Map.copyOf(byVersion), first));
+                        new VersionSelector(key.header(), Map.copyOf(byVersion), first, hasPublic));
         var statuses = byVersion.values().stream().map(Route::invalidStatus).distinct().toList();
         merged = statuses.size() == 1 ? merged.refusing(first.invalidStatus()) : merged;
+        merged = hasPublic ? merged.asPublic() : merged;
         all.add(first.access().map(merged::allowing).orElse(merged));
     }
 
@@ -112,18 +115,23 @@ final class Versions {
     }
 
     /** Calls the version that the request names, or else the first one. */
-    private record VersionSelector(String header, Map<String, Route> versions, Route first)
+    private record VersionSelector(
+            String header, Map<String, Route> versions, Route first, boolean hasPublic)
             implements Handler {
 
         @Override
         public Response handle(Request request) throws Exception {
-            var requested = Optional.ofNullable(FieldList.of(request.headers()).get(header));
+            var headers = FieldList.of(request.headers());
+            var requested = Optional.ofNullable(headers.get(header));
             var route = requested.map(versions::get).orElse(requested.isEmpty() ? first : null);
-            if (route == null) {
+            if (route == null || !isVisible(route, headers)) {
                 throw new Fault(
                         400,
                         "version.unknown",
-                        header + " must be one of " + String.join(", ", versionNames()) + ".");
+                        header
+                                + " must be one of "
+                                + String.join(", ", versionNames(headers))
+                                + ".");
             }
             var response = response(route, request);
             // Vary makes caches keep the versions apart.
@@ -142,8 +150,16 @@ final class Versions {
             }
         }
 
-        private List<String> versionNames() {
-            return versions.keySet().stream().sorted().toList();
+        /** Through a gateway, only the public versions exist. */
+        private boolean isVisible(Route route, FieldList headers) {
+            return GatewayMark.admits(headers, route, hasPublic);
+        }
+
+        private List<String> versionNames(FieldList headers) {
+            return versions.keySet().stream()
+                    .filter(name -> isVisible(versions.getOrDefault(name, first), headers))
+                    .sorted()
+                    .toList();
         }
     }
 }

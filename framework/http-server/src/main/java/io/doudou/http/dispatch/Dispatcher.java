@@ -1,7 +1,9 @@
 package io.doudou.http.dispatch;
 
+import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.Body;
+import io.doudou.http.FieldList;
 import io.doudou.http.Handler;
 import io.doudou.http.Headers;
 import io.doudou.http.MediaType;
@@ -41,6 +43,7 @@ public final class Dispatcher {
     private final Map<String, Endpoint> procedures = new HashMap<>();
     private RequestProtocols protocols = RequestProtocols.NONE;
     private @Nullable Fallback fallback;
+    private boolean hasPublicRoutes;
     private final Filters filters;
     private final HandlerThreads threads;
     private final String root;
@@ -85,6 +88,7 @@ public final class Dispatcher {
 
     private void add(Route route) {
         var endpoint = endpointFor(route);
+        hasPublicRoutes |= route.isPublic();
         if (!route.path().isEmpty()) {
             table.add(root + route.path(), endpoint);
         }
@@ -159,10 +163,35 @@ public final class Dispatcher {
         protocols = others;
     }
 
-    /** The request in another protocol than HTTP with JSON; null when it belongs to none. */
+    /** Whether a gateway may reach one of its routes. */
+    public boolean hasPublicRoutes() {
+        return hasPublicRoutes;
+    }
+
+    /** The protocols that were set. */
+    public RequestProtocols protocols() {
+        return protocols;
+    }
+
+    /**
+     * The request in another protocol than HTTP with JSON; null when it belongs to none, or when a
+     * gateway has forwarded it and it calls no public method.
+     */
     public @Nullable ProtocolRequest protocolRequest(Head head) {
         var found = protocols.of(head);
-        return found == null || next == null ? found : new Held(found, head, next);
+        if (found == null) {
+            return null;
+        }
+        if (next != null) {
+            return new Held(found, head, next);
+        }
+        if (head.headers().get(GatewayMark.HEADER) == null) {
+            return found;
+        }
+        var route = found.forwardedRoute(this);
+        return route != null && GatewayMark.admits(head.headers(), route, hasPublicRoutes)
+                ? found
+                : null;
     }
 
     /** A request that waits for a newer dispatcher, which then handles it. */
@@ -217,6 +246,29 @@ public final class Dispatcher {
         return found != null ? found : unmatched(method, target, table.endpointsAt(path));
     }
 
+    /**
+     * The endpoint for a request from the network. If a gateway has forwarded it, all but public
+     * routes are unknown.
+     *
+     * @throws Fault 400 when the path cannot be decoded
+     */
+    public RouteTable.Found find(String method, Target target, HeaderList headers) {
+        var found = find(method, target);
+        return next != null
+                        || GatewayMark.admits(headers, found.endpoint().route(), hasPublicRoutes)
+                        || redirectsToAdmitted(method, target, headers)
+                ? found
+                : refusing(method, target, GatewayMark.unknownRoute());
+    }
+
+    private boolean redirectsToAdmitted(String method, Target target, HeaderList headers) {
+        if (table.endpointsAt(target.path()) != null) {
+            return false;
+        }
+        var other = table.find(method, withOtherSlash(target).path());
+        return other != null && GatewayMark.admits(headers, other.endpoint().route(), true);
+    }
+
     private RouteTable.Found held(String method, Target target, Future<Dispatcher> nextDispatcher) {
         Handler handler = request -> await(nextDispatcher).handleHeld(method, target, request);
         var produces = Optional.of(MediaType.ANY);
@@ -238,7 +290,7 @@ public final class Dispatcher {
 
     /** Handles a request that waited in another dispatcher. */
     private Response handleHeld(String method, Target target, Request held) throws Exception {
-        var found = find(method, target);
+        var found = find(method, target, FieldList.of(held.headers()));
         var body =
                 found.endpoint().intake() == Endpoint.Intake.WHOLE ? readFully(held) : held.body();
         var request = request(method, target, found, held.headers(), body, held.remoteAddress());
@@ -272,10 +324,7 @@ public final class Dispatcher {
         }
         var other = withOtherSlash(target);
         if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
-            return endpointWith(
-                    method,
-                    target,
-                    refusal(new Fault(404, "route.unknown", "No route matches this path.")));
+            return endpointWith(method, target, refusal(GatewayMark.unknownRoute()));
         }
         // Clients repeat a redirected POST as a GET without its body, if at all.
         return method.equals("GET") || method.equals("HEAD")

@@ -76,6 +76,9 @@ public record FaultResponses(
      * document, which the protocol converts to its own format.
      */
     public Response response(Throwable failure, String path, Request request) {
+        if (failure instanceof StackOverflowError overflow && NestedCalls.areDeep()) {
+            throw overflow;
+        }
         var id = CallScope.current().requestId();
         return request.protocol() == Request.Protocol.HTTP
                 ? refusal(failure, path, id)

@@ -1,6 +1,9 @@
 package io.doudou.http.dispatch;
 
 import io.doudou.http.Response;
+import io.doudou.http.Route;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.OptionalLong;
 
@@ -23,6 +26,15 @@ public interface ProtocolRequest {
     /** Whether the protocol itself detects that the client is gone. */
     default boolean detectsDisconnect() {
         return false;
+    }
+
+    /**
+     * The method of a service that it calls, if a gateway may forward this protocol; else null.
+     *
+     * @param dispatcher finds the route for a protocol that calls by path
+     */
+    default @Nullable Route forwardedRoute(Dispatcher dispatcher) {
+        return null;
     }
 
     /** Converts a problem document to the protocol's own form. */

@@ -1,24 +1,18 @@
 package io.doudou.http.dispatch;
 
-import io.doudou.http.text.Percent;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/**
- * Finds the endpoint for a verb and path: one hash look-up for a fixed path, a walk along the
- * segments for one with variables. Immutable once filled; a fixed segment wins over a variable.
- */
+/** Finds the endpoint for a verb and path, with a {@link PathTree}. Immutable once filled. */
 public final class RouteTable {
 
-    private final Map<String, PathEndpoints> fixed = new HashMap<>();
-    private final Segment root = new Segment();
+    private final PathTree<PathEndpoints> paths = new PathTree<>();
 
     /** A matched endpoint with the values of its path variables. */
     public record Found(Endpoint endpoint, Map<String, String> variables) {}
@@ -31,87 +25,24 @@ public final class RouteTable {
      */
     void add(String path, Endpoint endpoint) {
         var names = new ArrayList<String>();
-        var segment = root;
-        for (var text : segments(path)) {
-            segment = segment.child(text, names);
-        }
-        segment.endpoints.put(path, endpoint, names);
-        if (names.isEmpty()) {
-            fixed.put(path, segment.endpoints);
-        }
+        paths.computeIfAbsent(path, names, PathEndpoints::new).put(path, endpoint, names);
     }
 
     /** The endpoints at a path; null if there are none. */
     @Nullable PathEndpoints endpointsAt(String path) {
-        var endpoints = fixed.get(path);
-        return endpoints != null ? endpoints : walk(path, new ArrayList<>());
+        var endpoints = paths.fixed(path);
+        return endpoints != null ? endpoints : paths.walk(path, new ArrayList<>());
     }
 
     /** The endpoint for a verb at a path; null when there is none. Decodes the path. */
     @Nullable Found find(String method, String path) {
-        var endpoints = fixed.get(path);
+        var endpoints = paths.fixed(path);
         if (endpoints != null) {
             return endpoints.forMethod(method);
         }
         var values = new ArrayList<String>();
-        endpoints = walk(path, values);
+        endpoints = paths.walk(path, values);
         return endpoints == null ? null : endpoints.withVariables(method, values);
-    }
-
-    private @Nullable PathEndpoints walk(String path, List<String> values) {
-        if (!path.startsWith("/")) {
-            return null;
-        }
-        var segments = segments(path);
-        segments.replaceAll(Percent::decodePath);
-        var end = root.find(segments, 0, values);
-        return end == null ? null : end.endpoints;
-    }
-
-    private static List<String> segments(String path) {
-        return Arrays.asList(path.substring(1).split("/", -1));
-    }
-
-    /** A node in the tree of path segments. */
-    private static final class Segment {
-
-        private final Map<String, Segment> named = new HashMap<>();
-        private final PathEndpoints endpoints = new PathEndpoints();
-        private @Nullable Segment variable;
-
-        Segment child(String text, List<String> names) {
-            if (!text.startsWith("{")) {
-                return named.computeIfAbsent(text, name -> new Segment());
-            }
-            names.add(text.substring(1, text.length() - 1));
-            if (variable == null) {
-                variable = new Segment();
-            }
-            return variable;
-        }
-
-        @Nullable Segment find(List<String> segments, int at, List<String> values) {
-            if (at == segments.size()) {
-                return endpoints.isEmpty() ? null : this;
-            }
-            var text = segments.get(at);
-            var next = named.get(text);
-            var found = next == null ? null : next.find(segments, at + 1, values);
-            return found != null ? found : viaVariable(text, segments, at, values);
-        }
-
-        private @Nullable Segment viaVariable(
-                String text, List<String> segments, int at, List<String> values) {
-            if (variable == null || text.isEmpty()) {
-                return null;
-            }
-            values.addLast(text);
-            var found = variable.find(segments, at + 1, values);
-            if (found == null) {
-                values.removeLast();
-            }
-            return found;
-        }
     }
 
     /** The endpoints of one path, by verb. */
@@ -119,10 +50,6 @@ public final class RouteTable {
 
         private final Map<String, Found> byMethod = new HashMap<>();
         private final Map<String, List<String>> names = new HashMap<>();
-
-        boolean isEmpty() {
-            return byMethod.isEmpty();
-        }
 
         /** For the {@code Allow} header. {@code HEAD} goes with {@code GET}. */
         String allow() {

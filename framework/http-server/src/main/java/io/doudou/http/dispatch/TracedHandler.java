@@ -32,7 +32,14 @@ record TracedHandler(
     @Override
     public Response handle(Request request) {
         var span = tracing.begin(new Tracing.Served(root, route, request));
-        var response = span.call(() -> respond(span, request));
+        Response response;
+        try {
+            response = span.call(() -> respond(span, request));
+        } catch (StackOverflowError endless) {
+            // NestedCalls reports it further out.
+            span.close();
+            throw endless;
+        }
         span.answered(response.status());
         if (response.body() instanceof Body.Stream stream && !request.method().equals("HEAD")) {
             return response.with(tracedBody(stream, span));

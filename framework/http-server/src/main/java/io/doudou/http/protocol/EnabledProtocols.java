@@ -4,9 +4,11 @@ import io.doudou.http.MediaType;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
+import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Endpoint;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.dispatch.RequestProtocols;
+import io.doudou.http.dispatch.Target;
 import io.doudou.http.loop.WatchedRoute;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Protocol;
@@ -77,6 +79,20 @@ public final class EnabledProtocols implements RequestProtocols {
                             intake,
                             called.endpoint().gate())
                     : new Endpoint(protocol.route, this::respond, protocol.watched, intake);
+        }
+
+        /** Health checks and reflection of gRPC are routes without a procedure of a service. */
+        @Override
+        public @Nullable Route forwardedRoute(Dispatcher dispatcher) {
+            if (protocol.route.name().equals("websocket")) {
+                var found = dispatcher.streaming(Target.of(head.target()).path());
+                return found == null ? null : found.endpoint().route();
+            }
+            return protocol.route.name().equals("grpc")
+                            && admission.procedure().orElse(null) instanceof RouteProcedure called
+                            && called.endpoint().route().procedure().isPresent()
+                    ? called.endpoint().route()
+                    : null;
         }
 
         private Response respond(Request request) throws Exception {

@@ -66,7 +66,7 @@ final class RoutedRequest {
         if (call != null) {
             routeTo(call);
         } else {
-            found = parts.dispatcher().find(head.method(), target);
+            found = parts.dispatcher().find(head.method(), target, headers);
             Negotiation.check(endpoint().route(), headers, head.hasBody());
         }
     }

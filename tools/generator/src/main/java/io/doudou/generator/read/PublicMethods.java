@@ -18,7 +18,8 @@ final class PublicMethods {
     static boolean isPublic(
             Annotations annotations, ExecutableElement method, TypeElement service) {
         return annotations.has(method, PUBLIC)
-                || isMarkedOnTheWay(annotations, service, method.getEnclosingElement(), false);
+                || (method.getEnclosingElement() instanceof TypeElement declaring
+                        && isMarkedOnTheWay(annotations, service, declaring, false));
     }
 
     /** Whether a chain of interfaces from {@code type} to {@code declaring} has the annotation. */

@@ -1,0 +1,116 @@
+package io.doudou.http.dispatch;
+
+import io.doudou.http.text.Percent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Matches paths against patterns, for the server and the gateway alike: one hash look-up for a
+ * fixed path, a walk along the segments for one with variables. A fixed segment wins over a
+ * variable. Immutable once filled.
+ *
+ * @param <T> the value of a pattern
+ */
+public final class PathTree<T> {
+
+    private final Map<String, T> fixed = new HashMap<>();
+    private final Segment<T> root = new Segment<>();
+
+    /**
+     * The value of a pattern, which is created if it has none. Patterns that differ only in the
+     * names of their variables share one.
+     *
+     * @param names receives the names of the pattern's variables; must be empty
+     */
+    public T computeIfAbsent(String pattern, List<String> names, Supplier<T> created) {
+        var segment = root;
+        for (var text : segments(pattern)) {
+            segment = segment.child(text, names);
+        }
+        var value = segment.value == null ? created.get() : segment.value;
+        segment.value = value;
+        if (names.isEmpty()) {
+            fixed.put(pattern, value);
+        }
+        return value;
+    }
+
+    /** The value of the pattern without variables that is spelled like this path. */
+    public @Nullable T fixed(String path) {
+        return fixed.get(path);
+    }
+
+    /**
+     * The value of the pattern that matches a path after its segments are decoded. Call {@link
+     * #fixed} first.
+     *
+     * @param values receives the values of the pattern's variables
+     * @throws io.doudou.fault.Fault 400 when the path cannot be decoded
+     */
+    public @Nullable T walk(String path, List<String> values) {
+        if (!path.startsWith("/")) {
+            return null;
+        }
+        var segments = segments(path);
+        segments.replaceAll(Percent::decodePath);
+        return root.find(segments, 0, values);
+    }
+
+    /** The segments of a path or pattern, which begins with a slash. */
+    public static List<String> segments(String path) {
+        return Arrays.asList(path.substring(1).split("/", -1));
+    }
+
+    /** Whether a segment of a pattern is a variable. It matches all but an empty segment. */
+    public static boolean isVariable(String segment) {
+        return segment.startsWith("{");
+    }
+
+    /** A node in the tree of path segments. */
+    private static final class Segment<T> {
+
+        private final Map<String, Segment<T>> named = new HashMap<>();
+        private @Nullable T value;
+        private @Nullable Segment<T> variable;
+
+        Segment<T> child(String text, List<String> names) {
+            if (!isVariable(text)) {
+                return named.computeIfAbsent(text, name -> new Segment<>());
+            }
+            names.add(text.substring(1, text.length() - 1));
+            if (variable == null) {
+                variable = new Segment<>();
+            }
+            return variable;
+        }
+
+        @Nullable T find(List<String> segments, int at, List<String> values) {
+            if (at == segments.size()) {
+                return value;
+            }
+            var text = segments.get(at);
+            var next = named.get(text);
+            var found = next == null ? null : next.find(segments, at + 1, values);
+            return found != null ? found : viaVariable(text, segments, at, values);
+        }
+
+        private @Nullable T viaVariable(
+                String text, List<String> segments, int at, List<String> values) {
+            if (variable == null || text.isEmpty()) {
+                return null;
+            }
+            values.addLast(text);
+            var found = variable.find(segments, at + 1, values);
+            if (found == null) {
+                values.removeLast();
+            }
+            return found;
+        }
+    }
+}
