@@ -1,6 +1,5 @@
 package io.doudou.http.dispatch;
 
-
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;

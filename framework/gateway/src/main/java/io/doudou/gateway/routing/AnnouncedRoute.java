@@ -1,0 +1,69 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.call.HeaderList;
+import io.doudou.http.dispatch.GatewayMark;
+
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * A granted claim, ready for requests. Immutable.
+ *
+ * @param sockets the nodes that accept it as a WebSocket
+ */
+record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice sockets) {
+
+    static AnnouncedRoute of(Claim claim, List<VersionRule> rules) {
+        var route = claim.route();
+        var service = claim.key().service();
+        var sockets =
+                claim.members().stream()
+                        .filter(member -> route.streaming() && hasWebSocket(member, service))
+                        .toList();
+        return new AnnouncedRoute(
+                claim,
+                claim.isGrpc()
+                        ? GatewayMark.PUBLIC
+                        : GatewayMark.of(
+                                route.method(), route.path().substring(claim.root().length())),
+                NodeChoice.of(claim.members(), rules),
+                NodeChoice.of(sockets, rules));
+    }
+
+    private static boolean hasWebSocket(Member member, String service) {
+        var part = member.description().services().get(service);
+        return part != null && part.hasWebSocket();
+    }
+
+    /** Whether an upgrade is for this route; it may be while the service has no nodes. */
+    boolean takesWebSocket() {
+        return claim.route().streaming()
+                && (!sockets.usual().isEmpty() || choice.usual().isEmpty());
+    }
+
+    /**
+     * @param target the path and query of the request
+     */
+    Routing route(String target, Routing.Kind kind, HeaderList headers, IntSupplier dice) {
+        var service = claim.key().service();
+        var nodes = (kind == Routing.Kind.WEBSOCKET ? sockets : choice).nodes(headers, dice);
+        if (nodes.isEmpty()) {
+            return Routing.Refused.noNode(service);
+        }
+        var route = claim.route();
+        return new Routing.Forward(
+                service,
+                nodes,
+                route.name(),
+                route.method(),
+                route.path().isEmpty() ? route.grpc() : route.path(),
+                route.access(),
+                target,
+                kind,
+                route.idempotent(),
+                route.streaming(),
+                mark,
+                "",
+                true);
+    }
+}

@@ -1,0 +1,136 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.codec.tree.Json;
+import io.doudou.codec.tree.MalformedJsonException;
+import io.doudou.codec.tree.TreeParser;
+import io.doudou.http.Access;
+import io.doudou.http.dispatch.PathTree;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The public routes of one process, read from its JSON and checked.
+ *
+ * @param startedMillis when it started, by its own clock
+ * @param services by name
+ */
+record Description(long startedMillis, Map<String, Description.Part> services) {
+
+    /** That of a process without public routes. */
+    static final Description EMPTY = new Description(0, Map.of());
+
+    static final int BYTES_MAX = 16 << 20;
+    static final int ROUTES_MAX = 5_000;
+
+    private static final int SERVICES_MAX = 500;
+    private static final int TEXT_CHARS_MAX = 1_000;
+    private static final int SEGMENTS_MAX = 64;
+    private static final TreeParser PARSER = TreeParser.strict(200);
+    private static final Pattern METHOD = Pattern.compile("[A-Z-]{1,20}");
+
+    /**
+     * The part about one service.
+     *
+     * @param root the root path, with which all paths begin
+     */
+    record Part(String root, boolean hasWebSocket, List<PublicRoute> routes, Json json) {}
+
+    /**
+     * Reads a description. Unknown members are ignored.
+     *
+     * @throws IllegalArgumentException if it is malformed or exceeds a limit
+     */
+    static Description parse(byte[] bytes) {
+        Json json;
+        try {
+            json = PARSER.parse(bytes);
+        } catch (MalformedJsonException malformed) {
+            throw new IllegalArgumentException("it is not JSON", malformed);
+        }
+        var started = json.at("started").text();
+        require(started.matches("\\d{1,18}"), "it has no start time");
+        var all = json.at("services").elements();
+        require(all.size() <= SERVICES_MAX, "it has more than " + SERVICES_MAX + " services");
+        var services = new HashMap<String, Part>();
+        all.forEach(service -> services.put(text(service, "name"), part(service)));
+        return new Description(Long.parseLong(started), Map.copyOf(services));
+    }
+
+    /** Returns a copy that shares equal parts with another description, to save memory. */
+    Description sharing(Description other) {
+        var shared = new HashMap<>(services);
+        shared.replaceAll(
+                (name, part) ->
+                        part.equals(other.services.get(name))
+                                ? other.services.getOrDefault(name, part)
+                                : part);
+        return new Description(startedMillis, Map.copyOf(shared));
+    }
+
+    private static Part part(Json service) {
+        var root = path(service, "root");
+        var routes = service.at("routes").elements();
+        require(routes.size() <= ROUTES_MAX, "a service has more than " + ROUTES_MAX + " routes");
+        return new Part(
+                root,
+                service.at("protocols").elements().contains(new Json.Text("websocket")),
+                routes.stream().map(route -> route(route, root)).toList(),
+                service);
+    }
+
+    private static PublicRoute route(Json route, String root) {
+        var method = text(route, "method");
+        require(METHOD.matcher(method).matches(), "a route has no valid verb");
+        var path = path(route, "path");
+        require(path.isEmpty() || path.startsWith(root), "a path is outside of the root path");
+        return new PublicRoute(
+                text(route, "name"),
+                method,
+                path,
+                path(route, "grpc"),
+                access(route.at("access").text()),
+                route.at("idempotent").isTrue(),
+                route.at("streaming").isTrue());
+    }
+
+    /** A rule of a later release admits no caller. */
+    private static Optional<Access> access(String rule) {
+        return switch (rule) {
+            case "" -> Optional.empty();
+            case "anyone" -> Optional.of(Access.ANYONE);
+            case "login" -> Optional.of(Access.LOGGED_IN);
+            default -> Optional.of(Access.NOBODY);
+        };
+    }
+
+    private static String path(Json object, String member) {
+        var path = text(object, member);
+        if (!path.isEmpty()) {
+            require(path.startsWith("/"), "a path does not begin with a slash");
+            var segments = PathTree.segments(path);
+            require(segments.size() <= SEGMENTS_MAX, "a path has too many segments");
+            require(
+                    segments.stream().filter(PathTree::isVariable).allMatch(it -> it.endsWith("}")),
+                    "a path has a malformed variable");
+        }
+        return path;
+    }
+
+    private static String text(Json object, String member) {
+        var text = object.at(member).text();
+        require(
+                text.length() <= TEXT_CHARS_MAX && text.chars().noneMatch(Character::isISOControl),
+                "a " + member + " is too long or has control characters");
+        return text;
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+import io.doudou.http.loop.Engine;
+import io.doudou.option.Settings;
+import io.doudou.protocol.Head;
+import io.doudou.registry.Registry;
+import io.doudou.task.WorkerStatus;
+import io.doudou.task.Workers;
+import io.doudou.time.Ticker;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntSupplier;
+
+/**
+ * The routes of a gateway, which follow the registry. One background thread builds a new table
+ * after each change, so requests read it without a lock. Thread-safe.
+ */
+public final class GatewayRoutes implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(GatewayRoutes.class.getName());
+
+    private final RoutingSettings settings;
+    private final DescriptionSource source;
+    private final IntSupplier dice;
+    private final Ticker ticker;
+    private final Workers workers;
+    private final Semaphore changes = new Semaphore(1);
+    private final RegistryFollower follower;
+    private final Descriptions descriptions;
+    private final Members members;
+    private final Claims claims;
+    private final PublicServices services = new PublicServices();
+    private final RoutedNodes nodes;
+    private volatile State state;
+
+    private record State(
+            RouteTable table,
+            List<PublicService> services,
+            List<String> conflicts,
+            boolean isReady,
+            boolean isExpiring) {}
+
+    private GatewayRoutes(
+            RoutingSettings settings,
+            Registry registry,
+            DescriptionSource source,
+            IntSupplier dice,
+            Ticker ticker) {
+        this.settings = settings;
+        this.source = source;
+        this.dice = dice;
+        this.ticker = ticker;
+        this.workers = new Workers(ticker);
+        this.follower = new RegistryFollower(registry, workers, ticker, changes::release);
+        this.descriptions = new Descriptions(source, workers, ticker, changes::release);
+        this.members = new Members(registry, descriptions, settings);
+        this.claims = new Claims(settings.prefixes());
+        this.nodes = new RoutedNodes(registry);
+        var empty = new RouteTable(List.of(), List.of(), dice);
+        this.state = new State(empty, List.of(), List.of(), false, false);
+    }
+
+    /**
+     * Begins to follow the registry, and returns at once.
+     *
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    public static GatewayRoutes start(
+            Settings settings, Registry registry, Engine engine, Ticker ticker) {
+        return start(
+                RoutingSettings.of(settings),
+                registry,
+                new DescriptionClient(settings, engine, ticker),
+                () -> ThreadLocalRandom.current().nextInt(VersionRule.ALL),
+                ticker);
+    }
+
+    static GatewayRoutes start(
+            RoutingSettings settings,
+            Registry registry,
+            DescriptionSource source,
+            IntSupplier dice,
+            Ticker ticker) {
+        var routes = new GatewayRoutes(settings, registry, source, dice, ticker);
+        routes.follower.start(settings.named(registry), settings.services().isEmpty());
+        routes.workers.create("gateway-routes", routes::rebuildAfterChange).start();
+        routes.workers.create("gateway-expiry", routes::expire).start();
+        return routes;
+    }
+
+    /** Whether the registry was read, and each of its nodes was asked for its routes. */
+    public boolean isReady() {
+        return state.isReady();
+    }
+
+    /** Decides about a request. Never blocks. */
+    public Routing route(Head head) {
+        return route(head.method(), head.target(), head.headers(), head.isHttp2());
+    }
+
+    /** Decides about a request as if it had come over HTTP/1.1. Never blocks. */
+    public Routing route(String method, String target, HeaderList headers) {
+        return route(method, target, headers, false);
+    }
+
+    /** A part of the routes could send a request to the wrong service, so none is used. */
+    private Routing route(String method, String target, HeaderList headers, boolean isHttp2) {
+        var now = state;
+        if (!now.isReady()) {
+            var detail = "The gateway has not read the registry yet.";
+            return new Routing.Refused(new Fault(503, "upstream.unreachable", detail), "");
+        }
+        return now.table().route(method, target, headers, isHttp2);
+    }
+
+    /** The nodes that requests go to, with addresses that have no path. */
+    public Registry nodes() {
+        return nodes;
+    }
+
+    /** The services with public routes, by name; the same list until one of them changes. */
+    public List<PublicService> services() {
+        return state.services();
+    }
+
+    /** One sentence for each public route that is not routed. */
+    public List<String> conflicts() {
+        return state.conflicts();
+    }
+
+    public List<WorkerStatus> workers() {
+        return workers.statuses();
+    }
+
+    @Override
+    public void close() {
+        workers.close();
+        nodes.close();
+        source.close();
+    }
+
+    private void expire() throws InterruptedException {
+        ticker.sleep(RegistryFollower.POLL.multipliedBy(2));
+        if (state.isExpiring()) {
+            changes.release();
+        }
+    }
+
+    private void rebuildAfterChange() throws InterruptedException {
+        changes.acquire();
+        changes.drainPermits();
+        try {
+            rebuild();
+        } catch (RuntimeException | Error failure) {
+            // The worker tries again after a pause.
+            changes.release();
+            throw failure;
+        }
+    }
+
+    /** Each "complete" is read before the data that it vouches for. */
+    private void rebuild() {
+        var isListed = follower.isComplete();
+        var listed = follower.services();
+        var nowNanos = ticker.nanos();
+        var groups = members.update(listed, nowNanos);
+        var isReady = state.isReady();
+        if (!isReady && isListed && descriptions.areAllAsked()) {
+            isReady = true;
+            groups = members.update(listed, nowNanos);
+        }
+        var grants = claims.update(groups, nowNanos);
+        var conflicts = isReady ? List.copyOf(grants.conflicts()) : List.<String>of();
+        var reported = new HashSet<>(state.conflicts());
+        conflicts.stream().filter(reported::add).forEach(it -> LOG.log(Level.WARNING, it));
+        // The table must not name a node before those who call it can find it.
+        nodes.update(groups);
+        state =
+                new State(
+                        table(grants, groups),
+                        services.update(grants),
+                        conflicts,
+                        isReady,
+                        members.isExpiring() || claims.isExpiring());
+    }
+
+    private RouteTable table(Claims.Grants grants, Map<String, Members.Group> groups) {
+        var none = new Members.Group(List.of(), false);
+        return new RouteTable(
+                grants.granted().stream()
+                        .map(it -> AnnouncedRoute.of(it, settings.rules(it.key().service())))
+                        .toList(),
+                settings.prefixes().stream()
+                        .map(
+                                prefix ->
+                                        PrefixRoute.of(
+                                                prefix,
+                                                groups.getOrDefault(prefix.service(), none)
+                                                        .members(),
+                                                settings))
+                        .toList(),
+                dice);
+    }
+}

@@ -1,0 +1,85 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.http.socket.NodeAddress;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A path under which the operator publishes a whole service.
+ *
+ * @param path without a slash at the end; empty for all paths that nothing else takes
+ * @param service its name in the registry; for a fixed address, its host, port and path
+ * @param address empty if it is found by its name
+ * @param isKept whether the service gets the path with the prefix
+ */
+record Prefix(String path, String service, String address, boolean isKept) {
+
+    private static final int PATH_CHARS_MAX = 200;
+
+    private static final Pattern ENTRY =
+            Pattern.compile("(/[A-Za-z0-9._~/-]*)\\s*=\\s*(\\S+)(\\s+keep)?");
+
+    /**
+     * Reads the value of {@link RoutingOptions#PREFIXES}; the longest prefix comes first.
+     *
+     * @throws IllegalArgumentException naming the entry that is wrong
+     */
+    static List<Prefix> parse(String setting) {
+        var prefixes = new ArrayList<Prefix>();
+        for (var entry : RoutingSettings.entries(setting)) {
+            var prefix = of(entry);
+            if (prefixes.stream().anyMatch(other -> other.path.equals(prefix.path))) {
+                throw wrong(entry, "an earlier entry has the same prefix");
+            }
+            prefixes.add(prefix);
+        }
+        prefixes.sort(Comparator.comparingInt(prefix -> -prefix.path.length()));
+        return List.copyOf(prefixes);
+    }
+
+    private static Prefix of(String entry) {
+        var parts = ENTRY.matcher(entry);
+        if (!parts.matches() || parts.group(1).length() > PATH_CHARS_MAX) {
+            throw wrong(
+                    entry, "write /pay=payments, /pay=http://10.0.0.5:8080 or /pay=payments keep");
+        }
+        var isKept = parts.group(3) != null;
+        var written = parts.group(1);
+        if (ClosedPaths.isAmbiguous(written)
+                || RouteTable.isManagement(written)
+                || (isKept && ClosedPaths.isClosed(written))) {
+            throw wrong(entry, "the gateway never forwards that path; choose another prefix");
+        }
+        var path = written.endsWith("/") ? written.substring(0, written.length() - 1) : written;
+        var target = parts.group(2);
+        if (!target.contains(":")) {
+            return new Prefix(path, target, "", isKept);
+        }
+        try {
+            var address = NodeAddress.parse(target);
+            return new Prefix(
+                    path, address.authority() + address.root(), address.toString(), isKept);
+        } catch (IllegalArgumentException notHttp) {
+            throw wrong(entry, "an address must look like http://host:port/path");
+        }
+    }
+
+    private static IllegalArgumentException wrong(String entry, String advice) {
+        return new IllegalArgumentException(
+                "%s has the invalid entry \"%s\": %s"
+                        .formatted(RoutingOptions.PREFIXES.key(), entry, advice));
+    }
+
+    boolean isCatchAll() {
+        return path.isEmpty();
+    }
+
+    /** Whether a path is this prefix or below it, exactly as it is spelled. */
+    boolean covers(String other) {
+        return other.startsWith(path)
+                && (other.length() == path.length() || other.charAt(path.length()) == '/');
+    }
+}

@@ -1,0 +1,70 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.call.HeaderList;
+import io.doudou.http.dispatch.GatewayMark;
+import io.doudou.http.dispatch.Target;
+import io.doudou.http.text.Percent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+
+/**
+ * A prefix with the present nodes of its service. Immutable.
+ *
+ * @param basePath the path in the address of the nodes, which goes in front of each request's
+ */
+record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean keepsHost) {
+
+    private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
+
+    /** One request has one path, so only nodes with the base path of the first are used. */
+    static PrefixRoute of(Prefix prefix, List<Member> members, RoutingSettings settings) {
+        var basePath = members.isEmpty() ? "" : members.getFirst().basePath();
+        var usable = members.stream().filter(it -> it.basePath().equals(basePath)).toList();
+        return new PrefixRoute(
+                prefix,
+                basePath,
+                NodeChoice.of(usable, settings.rules(prefix.service())),
+                !settings.isFixed(prefix.service()));
+    }
+
+    /**
+     * Decides about a request whose path the prefix covers.
+     *
+     * @throws io.doudou.fault.Fault 400 when the path cannot be decoded
+     */
+    Routing route(
+            String method, Target target, Routing.Kind kind, HeaderList headers, IntSupplier dice) {
+        var rest = target.path().substring(prefix.path().length());
+        var path = basePath + (prefix.isKept() ? target.path() : rest);
+        // Lenient servers read broken UTF-8 as dots and slashes.
+        Percent.decodePath(rest);
+        if (ClosedPaths.isClosed(rest)
+                || (!path.equals(rest) && ClosedPaths.isClosed(path))
+                || method.equals("TRACE")
+                || method.equals("CONNECT")) {
+            return new Routing.Refused(GatewayMark.unknownRoute(), "");
+        }
+        var nodes = choice.nodes(headers, dice);
+        if (nodes.isEmpty()) {
+            return Routing.Refused.noNode(prefix.service());
+        }
+        var query = target.query().isEmpty() ? "" : "?" + target.query();
+        return new Routing.Forward(
+                prefix.service(),
+                nodes,
+                prefix.service(),
+                "*",
+                prefix.path() + "/*",
+                Optional.empty(),
+                (path.isEmpty() ? "/" : path) + query,
+                kind,
+                kind != Routing.Kind.GRPC && IDEMPOTENT.contains(method),
+                false,
+                GatewayMark.PREFIX,
+                prefix.isKept() ? "" : prefix.path(),
+                keepsHost);
+    }
+}

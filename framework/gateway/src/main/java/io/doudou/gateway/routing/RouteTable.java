@@ -1,0 +1,221 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+import io.doudou.http.dispatch.PathTree;
+import io.doudou.http.dispatch.Target;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+
+/**
+ * The routes at one moment. Immutable.
+ *
+ * <p>Paths are matched with the tree that servers use, and forwarded as they are spelled. Each verb
+ * has its own tree, so that the {@code POST} of one service does not hide the {@code GET} of
+ * another. Where a node would choose another route for a path, its {@link
+ * io.doudou.http.dispatch.GatewayMark} check refuses the request.
+ */
+final class RouteTable {
+
+    private static final Routing UNKNOWN = new Routing.Unknown();
+    private static final String MANAGEMENT = "/go-doudou";
+    private static final String GRPC_TYPE = "application/grpc";
+
+    /** The order in which a server looks for the method of a WebSocket. */
+    private static final List<String> SOCKET_METHODS =
+            List.of("GET", "POST", "PUT", "PATCH", "DELETE");
+
+    // By lane; a path has one route for each verb of its lane.
+    private final Map<String, PathTree<Map<String, AnnouncedRoute>>> trees = new HashMap<>();
+    private final Map<String, AnnouncedRoute> procedures = new HashMap<>();
+    private final List<PrefixRoute> prefixes;
+    private final IntSupplier dice;
+
+    /**
+     * @param routes the oldest first
+     * @param prefixes the longest first
+     * @param dice returns a random number below {@link VersionRule#ALL}
+     */
+    RouteTable(List<AnnouncedRoute> routes, List<PrefixRoute> prefixes, IntSupplier dice) {
+        this.prefixes = prefixes;
+        this.dice = dice;
+        for (var route : routes) {
+            var claim = route.claim();
+            if (claim.isGrpc()) {
+                procedures.put(claim.pattern(), route);
+                procedures.putIfAbsent(withoutPackage(claim.pattern()), route);
+            } else {
+                trees.computeIfAbsent(claim.lane(), _ -> new PathTree<>())
+                        .computeIfAbsent(claim.pattern(), new ArrayList<>(), HashMap::new)
+                        .put(claim.key().method(), route);
+            }
+        }
+    }
+
+    /** Whether a path belongs to the management pages, which the gateway has too. */
+    static boolean isManagement(String path) {
+        return path.startsWith(MANAGEMENT)
+                && (path.length() == MANAGEMENT.length()
+                        || path.charAt(MANAGEMENT.length()) == '/');
+    }
+
+    /** Servers accept gRPC calls with any package in the path. */
+    private static String withoutPackage(String path) {
+        var dot = path.lastIndexOf('.', path.lastIndexOf('/'));
+        return dot < 0 ? path : "/" + path.substring(dot + 1);
+    }
+
+    Routing route(String method, String text, HeaderList headers, boolean isHttp2) {
+        try {
+            var target = Target.of(text);
+            if (!target.path().startsWith("/") || isManagement(target.path())) {
+                return UNKNOWN;
+            }
+            return route(method, target, headers, kind(method, headers, isHttp2));
+        } catch (Fault malformed) {
+            return new Routing.Refused(malformed, "");
+        }
+    }
+
+    private Routing route(String method, Target target, HeaderList headers, Routing.Kind kind) {
+        var prefixed = prefixed(target.path());
+        if (prefixed != null && !prefixed.prefix().isCatchAll()) {
+            return prefixed.route(method, target, kind, headers, dice);
+        }
+        var announced = announced(method, target, headers, kind);
+        if (announced != null) {
+            return announced;
+        }
+        if (prefixed != null) {
+            return prefixed.route(method, target, kind, headers, dice);
+        }
+        return kind == Routing.Kind.GRPC ? UNKNOWN : otherVerbs(target.path());
+    }
+
+    private static Routing.Kind kind(String method, HeaderList headers, boolean isHttp2) {
+        if (isHttp2) {
+            return method.equals("POST") && isGrpc(headers.get("Content-Type"))
+                    ? Routing.Kind.GRPC
+                    : Routing.Kind.HTTP;
+        }
+        return method.equals("GET")
+                        && names(headers.get("Upgrade"), "websocket")
+                        && names(headers.get("Connection"), "upgrade")
+                ? Routing.Kind.WEBSOCKET
+                : Routing.Kind.HTTP;
+    }
+
+    private static boolean isGrpc(@Nullable String type) {
+        var length = GRPC_TYPE.length();
+        return type != null
+                && type.regionMatches(true, 0, GRPC_TYPE, 0, length)
+                && (type.length() == length || "+;".indexOf(type.charAt(length)) >= 0);
+    }
+
+    private static boolean names(@Nullable String header, String token) {
+        if (header != null) {
+            for (var each : header.split(",", -1)) {
+                if (each.strip().toLowerCase(Locale.ROOT).equals(token)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private @Nullable PrefixRoute prefixed(String path) {
+        for (var each : prefixes) {
+            if (each.prefix().covers(path)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Routing announced(
+            String method, Target target, HeaderList headers, Routing.Kind kind) {
+        var path = target.path();
+        var text = target.query().isEmpty() ? path : path + "?" + target.query();
+        if (kind == Routing.Kind.GRPC) {
+            var called = procedures.getOrDefault(path, procedures.get(withoutPackage(path)));
+            // The node reads the procedure from the path, so it gets the one that it announced.
+            return called == null || !target.query().isEmpty()
+                    ? null
+                    : called.route(called.claim().pattern(), kind, headers, dice);
+        }
+        var socket = kind == Routing.Kind.WEBSOCKET ? socket(path) : null;
+        if (socket != null) {
+            return socket.route(text, kind, headers, dice);
+        }
+        var found = find(method, path);
+        if (found == null && verbs(path).isEmpty()) {
+            // The node redirects or serves it, as it does for its own callers.
+            found = find(method, withOtherSlash(path));
+        }
+        return found == null ? null : found.route(text, Routing.Kind.HTTP, headers, dice);
+    }
+
+    private @Nullable AnnouncedRoute socket(String path) {
+        AnnouncedRoute best = null;
+        for (var method : SOCKET_METHODS) {
+            var found = find(method, path);
+            if (found != null && (best == null || isBetterSocket(found, best))) {
+                best = found;
+            }
+        }
+        return best != null && best.takesWebSocket() ? best : null;
+    }
+
+    private static boolean isBetterSocket(AnnouncedRoute route, AnnouncedRoute earlier) {
+        var shape = route.claim().key().shape();
+        var earlierShape = earlier.claim().key().shape();
+        return shape.equals(earlierShape)
+                ? !earlier.takesWebSocket()
+                : shape.precedes(earlierShape);
+    }
+
+    private @Nullable AnnouncedRoute find(String method, String path) {
+        var lane = method.equals("HEAD") ? "GET" : method;
+        var tree = trees.get(lane);
+        if (tree == null) {
+            return null;
+        }
+        var routes = tree.fixed(path);
+        routes = routes == null ? tree.walk(path, new ArrayList<>()) : routes;
+        if (routes == null) {
+            return null;
+        }
+        var own = routes.get(method);
+        return own != null ? own : routes.get(lane);
+    }
+
+    private static String withOtherSlash(String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path + "/";
+    }
+
+    private Routing otherVerbs(String path) {
+        var verbs = verbs(path);
+        if (verbs.isEmpty()) {
+            return UNKNOWN;
+        }
+        verbs.add("OPTIONS");
+        var allow = String.join(", ", verbs);
+        var fault = new Fault(405, "method.not-allowed", "This path allows only " + allow + ".");
+        return new Routing.Refused(fault, allow);
+    }
+
+    private TreeSet<String> verbs(String path) {
+        var verbs = new TreeSet<>(trees.keySet());
+        verbs.add("HEAD");
+        verbs.removeIf(verb -> find(verb, path) == null);
+        return verbs;
+    }
+}

@@ -1,0 +1,98 @@
+package io.doudou.gateway.routing;
+
+import io.doudou.app.ApplicationOptions;
+import io.doudou.gateway.routing.Descriptions.Asking;
+import io.doudou.http.client.Clients;
+import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The settings of the gateway's routes, read and checked.
+ *
+ * @param services the only ones that may announce routes; empty for all
+ * @param fixed the addresses of named services that are not found in the registry
+ * @param lacksMetadata whether the registry cannot say which nodes have public routes
+ */
+record RoutingSettings(
+        Set<String> services,
+        List<Prefix> prefixes,
+        List<VersionRule> versions,
+        Map<String, Registry> fixed,
+        boolean lacksMetadata) {
+
+    /** In these, the system keeps the records, and a node can add nothing to them. */
+    private static final Set<String> READ_ONLY_REGISTRIES = Set.of("kubernetes", "dns");
+
+    /**
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    static RoutingSettings of(Settings settings) {
+        var services = Set.copyOf(entries(settings.get(RoutingOptions.SERVICES)));
+        var prefixes = Prefix.parse(settings.get(RoutingOptions.PREFIXES));
+        var addresses = new HashMap<String, String>();
+        for (var name : names(services, prefixes)) {
+            Clients.fixedAddresses(name, settings).ifPresent(text -> addresses.put(name, text));
+        }
+        prefixes.stream()
+                .filter(prefix -> !prefix.address().isEmpty())
+                .forEach(prefix -> addresses.put(prefix.service(), prefix.address()));
+        var fixed = new HashMap<String, Registry>();
+        addresses.forEach((name, text) -> fixed.put(name, Registry.fixed(Map.of(name, text))));
+        var registries = entries(settings.get(ApplicationOptions.REGISTRY));
+        return new RoutingSettings(
+                services,
+                prefixes,
+                VersionRule.parse(settings.get(RoutingOptions.VERSIONS)),
+                Map.copyOf(fixed),
+                registries.stream().anyMatch(READ_ONLY_REGISTRIES::contains));
+    }
+
+    /** The entries of a list with commas. */
+    static List<String> entries(String setting) {
+        return Stream.of(setting.split(",", -1))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
+    }
+
+    private static List<String> names(Set<String> services, List<Prefix> prefixes) {
+        return Stream.concat(services.stream(), prefixes.stream().map(Prefix::service)).toList();
+    }
+
+    /** The services that settings name, each with the registry that has its nodes. */
+    Map<String, Registry> named(Registry registry) {
+        var named = new HashMap<String, Registry>();
+        names(services, prefixes).forEach(it -> named.put(it, fixed.getOrDefault(it, registry)));
+        return named;
+    }
+
+    boolean isFixed(String service) {
+        return fixed.containsKey(service);
+    }
+
+    /** A service with a prefix is reached only there, unless it is also named for its routes. */
+    boolean mayAnnounce(String service) {
+        return services.isEmpty()
+                ? prefixes.stream().noneMatch(prefix -> prefix.service().equals(service))
+                : services.contains(service);
+    }
+
+    /** How a node without a stamp is asked for a description; empty if it has none. */
+    Optional<Asking> asking(String service) {
+        if (!lacksMetadata && !isFixed(service)) {
+            return Optional.empty();
+        }
+        return Optional.of(services.contains(service) ? Asking.OFTEN : Asking.SELDOM);
+    }
+
+    List<VersionRule> rules(String service) {
+        return versions.stream().filter(rule -> rule.service().equals(service)).toList();
+    }
+}

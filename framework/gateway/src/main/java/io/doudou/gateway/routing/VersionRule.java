@@ -1,0 +1,62 @@
+package io.doudou.gateway.routing;
+
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A rule that sends some requests to one version of a service.
+ *
+ * @param share of the requests, in hundredths of a percent; 0 for a rule with a header
+ * @param header empty for a rule with a share
+ * @param value that the header must have
+ */
+record VersionRule(String service, String version, int share, String header, String value) {
+
+    /** The share of all requests. */
+    static final int ALL = 10_000;
+
+    private static final Pattern ENTRY =
+            Pattern.compile(
+                    "([^\\s=]+)\\s*=\\s*(\\S+)\\s+"
+                            + "(?:(\\d{1,3}(?:\\.\\d{1,2})?)%|([A-Za-z0-9_-]+):\\s*(\\S.*))");
+
+    /**
+     * Reads the value of {@link RoutingOptions#VERSIONS}.
+     *
+     * @throws IllegalArgumentException naming the entry that is wrong
+     */
+    static List<VersionRule> parse(String setting) {
+        var rules = new ArrayList<VersionRule>();
+        var shares = new HashMap<String, Integer>();
+        for (var entry : RoutingSettings.entries(setting)) {
+            var parts = ENTRY.matcher(entry);
+            if (!parts.matches()) {
+                throw wrong(entry, "write orders=2.0 10% or orders=2.0 X-Canary:yes");
+            }
+            var service = parts.group(1);
+            var percent = parts.group(3);
+            if (percent == null) {
+                rules.add(
+                        new VersionRule(
+                                service, parts.group(2), 0, parts.group(4), parts.group(5)));
+                continue;
+            }
+            var share = new BigDecimal(percent).movePointRight(2).intValueExact();
+            if (shares.merge(service, share, Integer::sum) > ALL) {
+                throw wrong(entry, "the shares of " + service + " must add up to 100% or less");
+            }
+            rules.add(new VersionRule(service, parts.group(2), share, "", ""));
+        }
+        return List.copyOf(rules);
+    }
+
+    private static IllegalArgumentException wrong(String entry, String advice) {
+        return new IllegalArgumentException(
+                "%s has the invalid entry \"%s\": %s"
+                        .formatted(RoutingOptions.VERSIONS.key(), entry, advice));
+    }
+}
