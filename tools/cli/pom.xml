@@ -49,6 +49,11 @@
       <artifactId>doudou-management</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- For doudou run; the command doudou gateway starts a JVM of its own. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-gateway</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

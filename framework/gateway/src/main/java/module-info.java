@@ -1,5 +1,7 @@
 /** One address for the public methods of all services in a registry. */
 module io.doudou.gateway {
+    exports io.doudou.gateway;
+
     requires transitive io.doudou.http;
     requires io.doudou.http.client;
     requires io.doudou.http.engine;
@@ -13,4 +15,7 @@ module io.doudou.gateway {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
+
+    provides io.doudou.app.Extension with
+            io.doudou.gateway.program.GatewayExtension;
 }

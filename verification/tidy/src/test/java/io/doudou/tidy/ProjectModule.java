@@ -61,7 +61,7 @@ record ProjectModule(
 
     static final ProjectModule CLI =
             onCore("cli")
-                    .on("app", "data", "generator", "gossip", "http-api", "openapi")
+                    .on("app", "data", "gateway", "generator", "gossip", "http-api", "openapi")
                     .with("com.sun.source", "picocli", "io.methvin", "org.snakeyaml");
 
     /** All modules that users have on the class path of a service, a test or a build. */
@@ -138,7 +138,8 @@ record ProjectModule(
                                     "http-engine",
                                     "http-server",
                                     "http-syntax",
-                                    "management")
+                                    "management",
+                                    "security")
                             .with(NETTY, JACKSON),
                     onCore("telemetry")
                             .on("http-api")

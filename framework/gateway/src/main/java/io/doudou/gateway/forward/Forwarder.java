@@ -81,13 +81,13 @@ public final class Forwarder implements Fallback {
         }
         var kind = Kind.of(head);
         try {
-            return chosen(head, kind, bodyBytes);
+            return chosen(head, target, kind, bodyBytes);
         } catch (Fault refusal) {
             return choice(head, kind, dispatcher.refusing(head.method(), target, refusal));
         }
     }
 
-    private @Nullable Choice chosen(Head head, Kind kind, long bodyBytes) {
+    private @Nullable Choice chosen(Head head, Target target, Kind kind, long bodyBytes) {
         return switch (router.match(head)) {
             case null -> {
                 if (kind == Kind.GRPC) {
@@ -95,6 +95,8 @@ public final class Forwarder implements Fallback {
                 }
                 yield null;
             }
+            case Match.Verbs(var allow) ->
+                    choice(head, kind, dispatcher.allowing(head.method(), target, allow));
             case Match.Local local ->
                     choice(
                             head,

@@ -14,4 +14,10 @@ public sealed interface Match {
      * @param variables the path variables that it sees
      */
     record Local(Entry entry, Map<String, String> variables) implements Match {}
+
+    /**
+     * The server names the verbs of the path, as for its own routes: with 204 to {@code OPTIONS},
+     * and else with 405.
+     */
+    record Verbs(String allow) implements Match {}
 }

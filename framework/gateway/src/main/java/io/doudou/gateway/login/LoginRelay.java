@@ -1,0 +1,52 @@
+package io.doudou.gateway.login;
+
+import io.doudou.http.Access;
+import io.doudou.http.AccessOptions;
+import io.doudou.http.Filter;
+import io.doudou.http.LoginScheme;
+import io.doudou.http.Surface;
+import io.doudou.option.Settings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The gateway's part of access control. It refuses callers that have not logged in, and leaves
+ * roles to the service, which has to check them for its other callers anyway.
+ *
+ * @param logins empty if callers cannot log in at the gateway; it then refuses nobody
+ */
+public record LoginRelay(Settings settings, List<LoginScheme> logins) {
+
+    /** The rule that the gateway enforces for a method that declares this one. */
+    public Access access(Optional<Access> declared) {
+        return logins.isEmpty()
+                ? Access.ANYONE
+                : declared.orElseGet(() -> settings.get(AccessOptions.DEFAULT).access());
+    }
+
+    /**
+     * The last filter before a request is sent to a service.
+     *
+     * @param hasFixedAddress whether a setting names its address, as for a third party
+     */
+    public Filter filter(String service, boolean hasFixedAddress) {
+        if (logins.isEmpty()) {
+            return Surface.Mount.NO_FILTER;
+        }
+        var isTrusted =
+                AccessOptions.forwardsTo(service, settings)
+                        && !(hasFixedAddress && settings.get(AccessOptions.FORWARD).isBlank());
+        return new CredentialFilter(isTrusted, keyHeaders());
+    }
+
+    private Set<String> keyHeaders() {
+        return logins.stream()
+                .map(LoginScheme::document)
+                .filter(scheme -> "header".equals(scheme.get("in")))
+                .map(scheme -> String.valueOf(scheme.get("name")))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

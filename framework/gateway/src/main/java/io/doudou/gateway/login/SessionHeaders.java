@@ -1,0 +1,54 @@
+package io.doudou.gateway.login;
+
+import io.doudou.http.FieldList;
+import io.doudou.http.Response;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Keeps the cookies of browser sessions between the browser and the gateway. */
+final class SessionHeaders {
+
+    /** The beginning of a cookie of {@code doudou-security}: its name has a hash and a suffix. */
+    private static final Pattern SESSION =
+            Pattern.compile("\\s*(?:__Host-|__Secure-)?login-[0-9a-f]{8}[\\w.-]*\\s*=");
+
+    private static final String COOKIE = "Cookie";
+    private static final String SET_COOKIE = "Set-Cookie";
+
+    private SessionHeaders() {}
+
+    /** Removes them from the headers of a request; other cookies stay. */
+    static void removeFrom(FieldList request) {
+        var others =
+                request.all(COOKIE).stream()
+                        .flatMap(header -> Arrays.stream(header.split(";")))
+                        .map(String::strip)
+                        .filter(cookie -> !cookie.isEmpty() && !isSession(cookie))
+                        .collect(Collectors.joining("; "));
+        request.remove(COOKIE);
+        if (!others.isEmpty()) {
+            request.add(COOKIE, others);
+        }
+    }
+
+    /** The response of a service without the cookies that would replace or end a session. */
+    static Response without(Response response) {
+        var cookies = response.headers().all(SET_COOKIE);
+        if (cookies.stream().noneMatch(SessionHeaders::isSession)) {
+            return response;
+        }
+        var headers = FieldList.of(response.headers()).copy();
+        headers.remove(SET_COOKIE);
+        cookies.stream()
+                .filter(cookie -> !isSession(cookie))
+                .forEach(cookie -> headers.add(SET_COOKIE, cookie));
+        return Response.of(response.status(), headers, response.body())
+                .followedBy(response.trailers());
+    }
+
+    private static boolean isSession(String cookie) {
+        return SESSION.matcher(cookie).lookingAt();
+    }
+}

@@ -1,0 +1,86 @@
+package io.doudou.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.http.Response;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.testkit.FreePort;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/** The gateway's own routes on its public port. */
+class PublicPortTest {
+
+    private static final List<String> PAGES =
+            List.of("/health", "/go-doudou/", "/go-doudou/config.json", "/go-doudou/prometheus");
+
+    @AutoClose private final LocalCluster cluster = new LocalCluster();
+
+    @Test
+    void probesNeedNoSettingAndShowNoDetails() throws Exception {
+        var gateway = Gateway.on(cluster.alone(Map.of())).start();
+
+        cluster.await(gateway, "/health/ready", 200);
+        assertThat(cluster.get(gateway, "/health/live").statusCode()).isEqualTo(200);
+        assertThat(cluster.get(gateway, "/health").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void managementPagesWithoutALoginAreNotThere() throws Exception {
+        var port = "" + FreePort.find();
+        var onOnePort =
+                Map.of("GDD_MANAGE_ENABLE", "true", "GDD_PORT", port, "GDD_MANAGE_PORT", port);
+        for (var settings : List.of(Map.of("GDD_MANAGE_ENABLE", "true"), onOnePort)) {
+            var gateway = Gateway.on(cluster.alone(settings)).start();
+            cluster.await(gateway, "/health/ready", 200);
+
+            for (var page : PAGES) {
+                assertThat(cluster.get(gateway, page).statusCode()).as(page).isEqualTo(404);
+            }
+        }
+    }
+
+    @Test
+    void managementPagesWithALoginAskForIt() throws Exception {
+        var settings =
+                Map.of("GDD_MANAGE_ENABLE", "true", "GDD_MANAGE_USER", "a", "GDD_MANAGE_PASS", "b");
+        var gateway = Gateway.on(cluster.alone(settings)).start();
+        var login = Base64.getEncoder().encodeToString("a:b".getBytes(StandardCharsets.UTF_8));
+
+        for (var page : PAGES) {
+            assertThat(cluster.get(gateway, page).statusCode()).as(page).isEqualTo(401);
+        }
+        assertThat(
+                        cluster.get(
+                                        gateway,
+                                        "/go-doudou/config.json",
+                                        "Authorization",
+                                        "Basic " + login)
+                                .body())
+                .contains("GDD_GATEWAY_STATIC");
+    }
+
+    @Test
+    void aGatewayDoesNotRouteToAnother() throws Exception {
+        var own = Route.of("Own", "GET", "/own", _ -> Response.noContent()).asPublic();
+        var first =
+                Gateway.on(cluster.join(Map.of()))
+                        .serve(Routes.of("own", getClass()).route(own))
+                        .start();
+        cluster.join(Map.of()).serve(WhoService.routes()).start();
+        var second = Gateway.on(cluster.join(Map.of("GDD_GATEWAY_DOCS", "off"))).start();
+        cluster.await(second, "/open", 200);
+        cluster.await(second, "/health/ready", 200);
+
+        assertThat(cluster.get(first, "/own").statusCode()).isEqualTo(204);
+        assertThat(cluster.get(second, "/own").statusCode()).isEqualTo(404);
+        assertThat(cluster.get(second, "/docs").statusCode()).isEqualTo(404);
+    }
+}
