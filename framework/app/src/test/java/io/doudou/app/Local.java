@@ -19,7 +19,11 @@ public final class Local {
 
     /** An application that measures its timeouts with {@code clock}. */
     public static Application application(Map<String, String> environment, Ticker clock) {
-        var settings = settings(environment);
+        return application(settings(environment), clock);
+    }
+
+    /** An application with these settings, which measures its timeouts with {@code clock}. */
+    public static Application application(Settings settings, Ticker clock) {
         return Application.open(settings, Plugins.find(), Launch.silent(settings), null, clock);
     }
 

@@ -15,6 +15,7 @@ import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Call;
+import io.doudou.http.Front;
 import io.doudou.http.Input;
 import io.doudou.http.Opened;
 import io.doudou.http.Request;
@@ -64,7 +65,9 @@ class GrpcStreamsTest {
     @BeforeEach
     void start() {
         var service = opened.add(Local.application(Map.of())).serve(routes()).start();
-        var address = service.address().replaceFirst("http", "grpc");
+        var address =
+                Front.of(service.address(), service.settings(), Ticker.system())
+                        .replaceFirst("http", "grpc");
         chats = opened.add(Local.application(Map.of("TALKS", address))).client("talks");
     }
 

@@ -10,6 +10,7 @@ import io.doudou.app.Procedures;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.ServiceShapes;
+import io.doudou.http.Front;
 import io.doudou.http.Input;
 import io.doudou.http.PausedTicker;
 import io.doudou.http.Request;
@@ -57,7 +58,14 @@ class HostileGrpcTest {
     void start() throws IOException {
         var settings = Map.of("GDD_HTTP_BODY_BYTES_MAX", "1000");
         service = Local.application(settings, new PausedTicker()).serve(routes()).start();
-        client = new RawHttp2(URI.create(service.address()).getPort());
+        client =
+                new RawHttp2(
+                        URI.create(
+                                        Front.of(
+                                                service.address(),
+                                                service.settings(),
+                                                new PausedTicker()))
+                                .getPort());
     }
 
     @AfterEach

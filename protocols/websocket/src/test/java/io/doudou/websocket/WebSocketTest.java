@@ -9,6 +9,7 @@ import io.doudou.app.Local;
 import io.doudou.app.Streams;
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
+import io.doudou.http.Front;
 import io.doudou.http.Handler;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
@@ -17,6 +18,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.stream.Source;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,10 @@ class WebSocketTest {
 
     private Application start(Map<String, String> settings) {
         return Local.application(settings).serve(routes()).start();
+    }
+
+    private static String address(Application server) {
+        return Front.of(server.address(), server.settings(), Ticker.system());
     }
 
     private Routes routes() {
@@ -142,7 +148,7 @@ class WebSocketTest {
 
     @Test
     void valuesGoBothWaysAndPathAndQueryAreArguments() throws Exception {
-        try (var ann = JdkSocket.open(service.address() + "/channels/7?name=ann%20b")) {
+        try (var ann = JdkSocket.open(address(service) + "/channels/7?name=ann%20b")) {
             assertThat(ann.send("\"hi\"").next()).isEqualTo("\"7 ann b: hi\"");
             assertThat(ann.send("\"你好\"").next()).isEqualTo("\"7 ann b: 你好\"");
         }
@@ -153,13 +159,13 @@ class WebSocketTest {
         assertThat(refusal("/channels/404?name=ann")).isEqualTo(404);
         assertThat(refusal("/channels/7")).isEqualTo(400);
         assertThat(refusal("/nothing")).isEqualTo(404);
-        try (var raw = new RawSocket(service.address() + "/channels/404")) {
+        try (var raw = new RawSocket(address(service) + "/channels/404")) {
             assertThat(raw.response).startsWith("HTTP/1.1 400 ").contains("problem+json");
         }
     }
 
     private int refusal(String path) throws Exception {
-        try (var opened = JdkSocket.open(service.address() + path)) {
+        try (var opened = JdkSocket.open(address(service) + path)) {
             throw new AssertionError("opened: " + opened.next());
         } catch (ExecutionException refused) {
             return ((WebSocketHandshakeException) refused.getCause()).getResponse().statusCode();
@@ -178,7 +184,7 @@ class WebSocketTest {
     }
 
     private JdkSocket channel() throws Exception {
-        return JdkSocket.open(service.address() + "/channels/1?name=ann");
+        return JdkSocket.open(address(service) + "/channels/1?name=ann");
     }
 
     @Test
@@ -198,7 +204,7 @@ class WebSocketTest {
 
     @Test
     void anEmptyMessageEndsWhatTheClientSends() throws Exception {
-        try (var client = JdkSocket.open(service.address() + "/gather")) {
+        try (var client = JdkSocket.open(address(service) + "/gather")) {
             client.send("\"a\"").send("\"b\"").send("");
             assertThat(client.next()).isEqualTo("\"ab\"");
             assertThat(client.next()).isEqualTo("closed 1000");
@@ -207,7 +213,7 @@ class WebSocketTest {
 
     @Test
     void theFirstMessageIsTheArgumentOfAMethodWithABody() throws Exception {
-        try (var client = JdkSocket.open(service.address() + "/repeat")) {
+        try (var client = JdkSocket.open(address(service) + "/repeat")) {
             client.send("\"a\"");
             assertThat(client.next()).isEqualTo("\"a\"");
             assertThat(client.next()).isEqualTo("\"a\"");
@@ -230,7 +236,7 @@ class WebSocketTest {
                     }
                 };
         logger.addHandler(listener);
-        try (var ann = JdkSocket.open(service.address() + "/vanish")) {
+        try (var ann = JdkSocket.open(address(service) + "/vanish")) {
             assertThat(ann.send("\"hi\"").next()).isEqualTo("\"hi\"");
             ann.socket().abort();
             assertThat(event()).isEqualTo("ended");
@@ -245,16 +251,16 @@ class WebSocketTest {
     @Test
     void aMethodThatOnlySendsEndsWithTheConnection() throws Exception {
 
-        try (var client = JdkSocket.open(service.address() + "/endless")) {
+        try (var client = JdkSocket.open(address(service) + "/endless")) {
             assertThat(client.next()).endsWith("x0\"");
             client.sendClose(1000);
             assertThat(event()).isEqualTo("ended");
         }
-        try (var raw = new RawSocket(service.address() + "/endless")) {
+        try (var raw = new RawSocket(address(service) + "/endless")) {
             assertThat(raw.next()).startsWith("text ");
         }
         assertThat(event()).isEqualTo("ended");
-        try (var client = JdkSocket.open(service.address() + "/endless")) {
+        try (var client = JdkSocket.open(address(service) + "/endless")) {
             client.send("\"a\"");
             var last = client.next();
             while (last.startsWith("\"")) {
@@ -266,14 +272,14 @@ class WebSocketTest {
 
     @Test
     void otherRoutesAnswerOverHttp() throws Exception {
-        try (var raw = new RawSocket(service.address() + "/hello")) {
+        try (var raw = new RawSocket(address(service) + "/hello")) {
             assertThat(raw.response).startsWith("HTTP/1.1 200 OK");
         }
     }
 
     @Test
     void aClientOfAnotherVersionIsToldTheRightOne() throws Exception {
-        try (var raw = new RawSocket(service.address() + "/endless", "Sec-WebSocket-Version: 8")) {
+        try (var raw = new RawSocket(address(service) + "/endless", "Sec-WebSocket-Version: 8")) {
             assertThat(raw.response)
                     .startsWith("HTTP/1.1 426 ")
                     .contains("Sec-WebSocket-Version: 13");
@@ -283,7 +289,7 @@ class WebSocketTest {
     // Frames.
 
     private RawSocket raw(String... headers) throws Exception {
-        return new RawSocket(service.address() + "/gather", headers);
+        return new RawSocket(address(service) + "/gather", headers);
     }
 
     @Test
@@ -335,7 +341,7 @@ class WebSocketTest {
     @Test
     void aMessageThatIsTooLargeClosesWith1009() throws Exception {
         try (var small = start(Map.of("GDD_HTTP_BODY_BYTES_MAX", "10000"))) {
-            var path = small.address() + "/gather";
+            var path = address(small) + "/gather";
             try (var raw = new RawSocket(path)) {
                 raw.send(RawSocket.LAST | RawSocket.TEXT, "a".repeat(10_001));
                 assertThat(raw.next()).startsWith("close 1009 ");
@@ -367,7 +373,7 @@ class WebSocketTest {
 
     @Test
     void onlyPagesOfAllowedOriginsMayConnect() throws Exception {
-        var own = "Origin: " + service.address();
+        var own = "Origin: " + address(service);
         try (var raw = raw(own)) {
             assertThat(raw.response).startsWith("HTTP/1.1 101 ");
         }
@@ -376,7 +382,7 @@ class WebSocketTest {
         }
         try (var open = start(Map.of("GDD_CORS_ORIGINS", "https://shop.example"));
                 var raw =
-                        new RawSocket(open.address() + "/gather", "Origin: https://shop.example")) {
+                        new RawSocket(address(open) + "/gather", "Origin: https://shop.example")) {
             assertThat(raw.response).startsWith("HTTP/1.1 101 ");
         }
     }
@@ -386,7 +392,7 @@ class WebSocketTest {
     @Test
     void aSilentClientIsPinged() throws Exception {
         try (var pinging = start(Map.of("GDD_WEBSOCKET_PING", "100ms"));
-                var raw = new RawSocket(pinging.address() + "/gather")) {
+                var raw = new RawSocket(address(pinging) + "/gather")) {
             assertThat(raw.next()).isEqualTo("ping");
             var last = raw.next();
             while (last.equals("ping")) {
@@ -402,7 +408,7 @@ class WebSocketTest {
     void aSilentConnectionStaysOpen() throws Exception {
         var settings = Map.of("GDD_WEBSOCKET_PING", "1s", "GDD_HTTP_UPLOAD_TIMEOUT", "500ms");
         try (var pinging = start(settings);
-                var ann = JdkSocket.open(pinging.address() + "/channels/1?name=ann")) {
+                var ann = JdkSocket.open(address(pinging) + "/channels/1?name=ann")) {
             ann.awaitPings(3);
             assertThat(ann.send("\"a\"").next()).isEqualTo("\"1 ann: a\"");
         }
@@ -412,7 +418,7 @@ class WebSocketTest {
     void aClientThatDoesNotReadStopsTheMethodAndIsDisconnected() throws Exception {
 
         try (var strict = start(Map.of("GDD_WRITE_TIMEOUT", "500ms"));
-                var raw = new RawSocket(strict.address() + "/endless")) {
+                var raw = new RawSocket(address(strict) + "/endless")) {
             assertThat(raw.response).startsWith("HTTP/1.1 101 ");
             assertThat(event()).isEqualTo("ended");
             // Both kernels take some megabytes.
@@ -423,7 +429,7 @@ class WebSocketTest {
     @Test
     void aServerThatStopsSaysSo() throws Exception {
         var stopping = start(Map.of("GDD_GRACE_TIMEOUT", "100ms"));
-        try (var ann = JdkSocket.open(stopping.address() + "/channels/1?name=ann")) {
+        try (var ann = JdkSocket.open(address(stopping) + "/channels/1?name=ann")) {
             ann.send("\"a\"").next();
             stopping.close();
             assertThat(ann.next()).startsWith("closed 1001 ");

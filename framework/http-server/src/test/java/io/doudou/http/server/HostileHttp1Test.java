@@ -29,10 +29,10 @@ class HostileHttp1Test {
     private static final String GOOD = "GET /hello HTTP/1.1\r\nHost: x\r\n\r\n";
 
     /** The beginning of a head. */
-    private static final String POST =
+    static final String POST =
             "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
 
-    @AutoClose private static RunningServer server;
+    @AutoClose static RunningServer server;
     @AutoClose private RawClient client;
 
     @BeforeAll

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A client that sends exactly the given bytes and reads raw responses. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
     final Socket socket;
     private final InputStream in;
 
-    RawClient(int port) throws IOException {
+    public RawClient(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
@@ -29,39 +29,40 @@ final class RawClient implements AutoCloseable {
     }
 
     /** One response; header names in lower case, repeated ones joined. */
-    record RawResponse(int status, String statusLine, Map<String, String> headers, byte[] body) {
-        String text() {
+    public record RawResponse(
+            int status, String statusLine, Map<String, String> headers, byte[] body) {
+        public String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
 
-        String header(String name) {
+        public String header(String name) {
             return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
         }
     }
 
-    RawClient send(String text) throws IOException {
+    public RawClient send(String text) throws IOException {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    RawClient send(byte[] bytes) throws IOException {
+    public RawClient send(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
         socket.getOutputStream().flush();
         return this;
     }
 
     /** A GET on a connection that stays open. */
-    RawResponse get(String target, String... headers) throws IOException {
+    public RawResponse get(String target, String... headers) throws IOException {
         return sendGet(target, headers).readResponse();
     }
 
     /** Sends a GET with header lines such as {@code Accept: text/html}, and does not wait. */
-    RawClient sendGet(String target, String... headers) throws IOException {
+    public RawClient sendGet(String target, String... headers) throws IOException {
         var lines = Stream.of(headers).map(line -> line + "\r\n").collect(Collectors.joining());
         return send("GET " + target + " HTTP/1.1\r\nHost: x\r\n" + lines + "\r\n");
     }
 
     /** A POST on a connection that stays open. */
-    RawResponse post(String target, String contentType, String body) throws IOException {
+    public RawResponse post(String target, String contentType, String body) throws IOException {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         send(
                 "POST %s HTTP/1.1\r\nHost: x\r\nContent-Type: %s\r\nContent-Length: %s\r\n\r\n"
@@ -70,12 +71,12 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Reads the next response to any method but HEAD. */
-    RawResponse readResponse() throws IOException {
+    public RawResponse readResponse() throws IOException {
         return readResponse(true);
     }
 
     /** Reads the next response without a body, as for HEAD. */
-    RawResponse readHeaders() throws IOException {
+    public RawResponse readHeaders() throws IOException {
         return readResponse(false);
     }
 
@@ -119,7 +120,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** The next line without its end. */
-    String line() throws IOException {
+    public String line() throws IOException {
         var line = new ByteArrayOutputStream();
         for (int c = in.read(); c != '\n'; c = in.read()) {
             if (c < 0) {
@@ -133,7 +134,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Whether the server closes, sending nothing more; waits for that. */
-    boolean isClosed() throws IOException {
+    public boolean isClosed() throws IOException {
         try {
             return in.read() < 0;
         } catch (SocketException reset) {
@@ -142,11 +143,11 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Whether the server responds with 408 and closes the connection. */
-    boolean isClosedWith408() throws IOException {
+    public boolean isClosedWith408() throws IOException {
         return readResponse().status() == 408 && isClosed();
     }
 
-    InputStream in() {
+    public InputStream in() {
         return in;
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.http.Body;
 import io.doudou.http.ErrorForm;
+import io.doudou.http.Front;
 import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
@@ -26,6 +27,7 @@ import io.doudou.time.Ticker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ public final class RunningServer implements AutoCloseable {
     final ServerParts parts;
     final HttpServer server;
     final LoadShedding shedding;
+    private final String address;
     private final Opened clients = new Opened();
 
     private RunningServer(
@@ -65,6 +68,7 @@ public final class RunningServer implements AutoCloseable {
         parts = change.apply(ServerParts.of(local, Ticker.system(), routes, around));
         server = new HttpServer(engine, local, clock, parts);
         server.start();
+        address = Front.of(server.address(), local, clock);
     }
 
     /** With all limits at their defaults but for {@code settings}. */
@@ -140,11 +144,11 @@ public final class RunningServer implements AutoCloseable {
     }
 
     int port() {
-        return server.port();
+        return URI.create(address).getPort();
     }
 
     public String address() {
-        return server.address();
+        return address;
     }
 
     @Override

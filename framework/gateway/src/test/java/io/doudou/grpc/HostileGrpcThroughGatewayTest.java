@@ -1,0 +1,9 @@
+package io.doudou.grpc;
+
+import io.doudou.gateway.forward.ThroughGateway;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The same tests with a gateway before the server. */
+@ExtendWith(ThroughGateway.class)
+class HostileGrpcThroughGatewayTest extends HostileGrpcTest {}

@@ -1,0 +1,9 @@
+package io.doudou.http.server;
+
+import io.doudou.gateway.forward.ThroughGateway;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The same tests with a gateway before the server. */
+@ExtendWith(ThroughGateway.class)
+class BrokenResponsesThroughGatewayTest extends BrokenResponsesTest {}
