@@ -32,6 +32,29 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- The tests of other modules use the fixtures of this one. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- A build that skips the tests makes no test jars, so it must not ask for them. -->
     <profile>
