@@ -9,7 +9,8 @@ module io.doudou.http.server {
             io.doudou.app,
             io.doudou.http.broker;
     exports io.doudou.http.protocol to
-            io.doudou.app;
+            io.doudou.app,
+            io.doudou.gateway;
     exports io.doudou.http.server to
             io.doudou.app,
             io.doudou.gateway;
