@@ -14,6 +14,7 @@ import java.util.List;
  * bench fair [--quick]
  * bench frameworks [--quick] [--only start,requests]
  * bench overload [--quick] [--only computed,pooled,forwarded,chain,spring]
+ * bench console [--quick] [--only cpu,memory]
  * bench gossip [--quick] [--packets]
  * bench rpc [--quick] [--only front,caller,memory,kill,stream,selection,broker,network]
  * bench systems [--quick] [--only PART]
@@ -38,6 +39,7 @@ final class Main {
             case "front" -> front(rest);
             case "heavy" -> heavy(rest);
             case "limited" -> limited(rest);
+            case "console-flood" -> ConsoleFlood.serve(rest);
             case "busy" -> BusyCores.compute();
             case "feed" -> Application.from(rest).serve(FeedRoutes.of(new Ticks())).run();
             case "lonely" -> RpcBench.runMulticast(Arrays.asList(rest));
@@ -71,6 +73,7 @@ final class Main {
             case "fair" -> FairBench.run(arguments);
             case "frameworks" -> FrameworksBench.run(arguments);
             case "overload" -> OverloadBench.run(arguments);
+            case "console" -> ConsoleBench.run(arguments);
             case "gossip" -> GossipBench.run(arguments);
             case "rpc" -> RpcBench.run(arguments);
             case "systems" -> SystemsBench.run(arguments);
@@ -130,10 +133,10 @@ final class Main {
 
     private static void exitWithUsage() {
         System.err.println(
-                "usage: bench http|fair|frameworks|overload|gossip|rpc|systems [--quick], bench"
-                        + " gossip --packets, bench kill KILL|TERM|INT|rolling, bench soak, or a"
-                        + " server: users, gateway, front, heavy, limited, feed, baseline,"
-                        + " baseline-gateway, baseline-grpc, each with --port");
+                "usage: bench http|fair|frameworks|overload|console|gossip|rpc|systems [--quick],"
+                    + " bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench soak, or a"
+                    + " server: users, gateway, front, heavy, limited, feed, baseline,"
+                    + " baseline-gateway, baseline-grpc, each with --port");
         System.exit(2);
     }
 }

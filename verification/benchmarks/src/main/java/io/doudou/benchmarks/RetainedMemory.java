@@ -54,7 +54,7 @@ final class RetainedMemory {
     }
 
     /** The live heap after a full collection. */
-    private static double liveBytes(ServerProcess server) {
+    static double liveBytes(ServerProcess server) {
         var jcmd = Path.of(ServerProcess.JAVA).resolveSibling("jcmd").toString();
         var builder = new ProcessBuilder(jcmd, "" + server.pid(), "GC.class_histogram");
         var histogram = Programs.output(builder.redirectErrorStream(true));

@@ -35,7 +35,7 @@ final class Declarations {
     private final Map<String, Set<String>> servicesByMethod = new HashMap<>();
     private final Set<String> services = new LinkedHashSet<>();
     private final List<Declared> declared = new ArrayList<>();
-    private final Map<Receiver, Owner> receivers = new IdentityHashMap<>();
+    private final IdentityHashMap<Receiver, Owner> receivers = new IdentityHashMap<>();
     private String mainClass = "program";
     private String configuredName = "";
 

@@ -105,6 +105,10 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public Tracing requests(Route route) {
+        if (ServedRoutes.isNone(route)) {
+            // Asked for each such request.
+            return requests(sites.always(ServedRoutes.key(declarations.program(), route)));
+        }
         var known = served.key(route);
         if (known.isEmpty() && route.name().startsWith(PROBES)) {
             return this::exportOnly;
@@ -112,6 +116,10 @@ public final class Recorder implements NodeRecorder {
         var site =
                 known.map(sites::always)
                         .orElseGet(() -> sites.of(ServedRoutes.key(declarations.program(), route)));
+        return requests(site);
+    }
+
+    private Tracing requests(Site site) {
         return work -> work instanceof Served request ? beginRequest(site, request) : begin(work);
     }
 

@@ -40,12 +40,14 @@ final class ServedRoutes {
     }
 
     static Site.Key key(String service, Route route) {
-        var name =
-                route.name().isEmpty() && route.path().isEmpty()
-                        ? NO_ROUTE
-                        : Texts.name(route.name());
+        var name = isNone(route) ? NO_ROUTE : Texts.name(route.name());
         var pattern = route.path().isEmpty() ? "" : Texts.name(route.method() + " " + route.path());
         return new Site.Key(Span.Kind.REQUEST, service, name, "", pattern);
+    }
+
+    /** Whether this stands for the requests that match no route. */
+    static boolean isNone(Route route) {
+        return route.name().isEmpty() && route.path().isEmpty();
     }
 
     private static String address(Route route) {
