@@ -40,4 +40,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- The page that the gateway serves when each service has a process. -->
+      <resource>
+        <directory>../web</directory>
+        <targetPath>library</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

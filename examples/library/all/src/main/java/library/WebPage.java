@@ -21,7 +21,7 @@ final class WebPage {
     }
 
     static Routes routes() {
-        try (var in = WebPage.class.getResourceAsStream("page.html")) {
+        try (var in = WebPage.class.getResourceAsStream("index.html")) {
             var page = new WebPage(Objects.requireNonNull(in).readAllBytes());
             return Routes.of("librarypage", WebPage.class)
                     .route(

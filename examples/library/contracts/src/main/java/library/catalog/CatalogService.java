@@ -6,6 +6,7 @@ import io.doudou.service.Created;
 import io.doudou.service.Get;
 import io.doudou.service.Patch;
 import io.doudou.service.Post;
+import io.doudou.service.Public;
 import io.doudou.service.Put;
 import io.doudou.service.Service;
 
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The books of the library. */
+@Public
 @Service
 public interface CatalogService {
 

@@ -4,6 +4,7 @@ import io.doudou.fault.Fault;
 import io.doudou.service.Created;
 import io.doudou.service.Get;
 import io.doudou.service.Post;
+import io.doudou.service.Public;
 import io.doudou.service.Service;
 
 import jakarta.annotation.security.RolesAllowed;
@@ -12,6 +13,7 @@ import java.util.List;
 
 // region: interface
 /** Lends books to members. */
+@Public
 @RolesAllowed("reader")
 @Service
 public interface LoanService {

@@ -4,6 +4,7 @@ import io.doudou.fault.Fault;
 import io.doudou.service.Created;
 import io.doudou.service.Header;
 import io.doudou.service.Post;
+import io.doudou.service.Public;
 import io.doudou.service.Service;
 
 import jakarta.annotation.security.PermitAll;
@@ -16,6 +17,7 @@ import java.util.List;
 public interface MemberService {
 
     /** Creates a member. The card is returned only this once. */
+    @Public
     @PermitAll
     @Post("/members")
     Created<Card> signUp(NewMember member);
@@ -29,6 +31,7 @@ public interface MemberService {
     Member getHolder(@Header("Library-Card") String card);
 
     /** Lists the caller's reminders, newest first. */
+    @Public
     @RolesAllowed("reader")
     List<String> getReminders();
 }

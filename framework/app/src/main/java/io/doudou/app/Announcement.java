@@ -74,7 +74,10 @@ final class Announcement {
     }
 
     void deregister() {
-        services.forEach(registry::deregister);
+        services.forEach(
+                registry instanceof KeptRegistry.Use kept
+                        ? kept::deregisterLater
+                        : registry::deregister);
     }
 
     /** Interfaces with one service name, as of one {@code .proto} file, are one service. */

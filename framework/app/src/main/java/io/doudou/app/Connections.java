@@ -54,7 +54,11 @@ record Connections(
         var codecs = plugins.codecs(settings);
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            var registry = plugins.registry(settings);
+            var live = LivePort.current();
+            var registry =
+                    live.isPresent()
+                            ? live.get().registry(() -> plugins.registry(settings))
+                            : plugins.registry(settings);
             opened.push(registry);
             var callProtocols = plugins.callProtocols(settings, protocols);
             callProtocols.customTransport().ifPresent(opened::push);

@@ -46,7 +46,11 @@ record Launch(Settings settings, @Nullable Logging logging) {
             throw exitWithHelp(new HelpText(plugins.programOptions(), plugins.frameworkOptions()));
         }
         var options = plugins.options();
-        var settings = Settings.read(arguments, System.getenv(), Path.of(""));
+        var live = LivePort.current();
+        var settings =
+                live.isPresent()
+                        ? live.get().settings(arguments)
+                        : Settings.read(arguments, System.getenv(), Path.of(""));
         var errors = new ArrayList<>(settings.mistakes(options));
         if (!errors.isEmpty()) {
             // An unknown option name often explains another mistake.
@@ -96,7 +100,8 @@ record Launch(Settings settings, @Nullable Logging logging) {
             if (settings.get(ApplicationOptions.BANNER)) {
                 logging.print(text.banner(settings.get(ApplicationOptions.BANNER_TEXT)));
             }
-            logging.print(text.routes(routes, root));
+            var isNode = LivePort.current().filter(LivePort::isNode).isPresent();
+            logging.print(text.routes(isNode ? withoutManagement(routes) : routes, root));
             LOG.log(
                     Level.INFO,
                     "listening on {0}{1}, started in {2} ms",
@@ -109,6 +114,13 @@ record Launch(Settings settings, @Nullable Logging logging) {
                     .map(page -> address + root + page.path())
                     .ifPresent(url -> LOG.log(Level.INFO, "documentation at {0}", url));
         }
+    }
+
+    /** In a merged log, the same thirty routes of every node would hide those of the services. */
+    private static List<Route> withoutManagement(List<Route> routes) {
+        return routes.stream()
+                .filter(route -> !route.path().matches("/(go-doudou|health)(/.*)?"))
+                .toList();
     }
 
     /** Warns about methods that require a login when no authenticator is configured. */

@@ -9,9 +9,11 @@ import io.doudou.http.server.HttpServer;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.ServerParts;
 import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Keeps the ports of a program open while a newer version replaces it in the same process, as
@@ -40,6 +43,10 @@ public final class LivePort implements AutoCloseable {
     private final Runnable onReady;
     private Optional<String> problem = Optional.empty();
     private boolean first = true;
+    private Map<String, String> environment = System.getenv();
+    private Path folder = Path.of("");
+    private boolean isNode;
+    private Optional<KeptRegistry> registry = Optional.empty();
 
     /**
      * Creates an object without open ports.
@@ -48,6 +55,21 @@ public final class LivePort implements AutoCloseable {
      */
     public LivePort(Runnable onReady) {
         this.onReady = onReady;
+    }
+
+    /**
+     * Makes the program one node of a cluster. The registry of its first application stays open for
+     * all later ones, so that the node remains registered while it is replaced.
+     *
+     * @param variables override those of the process, which may run several nodes
+     * @param home the folder with the node's {@code .env}
+     */
+    public synchronized void runAsNode(Map<String, String> variables, Path home) {
+        var all = new HashMap<>(System.getenv());
+        all.putAll(variables);
+        environment = all;
+        folder = home;
+        isNode = true;
     }
 
     /** A program that starts applications. */
@@ -82,8 +104,12 @@ public final class LivePort implements AutoCloseable {
     }
 
     /** Refuses all requests with a 503 and this reason, until the next {@link #hold}. */
-    public synchronized void refuse(String reason) {
-        openPorts.values().forEach(openPort -> openPort.refuse(reason));
+    public void refuse(String reason) {
+        synchronized (this) {
+            openPorts.values().forEach(openPort -> openPort.refuse(reason));
+        }
+        keptRegistry().ifPresent(KeptRegistry::endUses);
+        keptRegistry().ifPresent(KeptRegistry::removeStopped);
     }
 
     /** Records why the reload failed; the next program clears it. */
@@ -115,11 +141,37 @@ public final class LivePort implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        keptRegistry().ifPresent(KeptRegistry::close);
         synchronized (this) {
             openPorts.values().forEach(openPort -> openPort.server.close());
             openPorts.clear();
         }
         engine.close();
+    }
+
+    /** Whether {@link #runAsNode} was called. */
+    synchronized boolean isNode() {
+        return isNode;
+    }
+
+    /** Reads the settings of the program. */
+    synchronized Settings settings(String[] arguments) {
+        return Settings.read(arguments, environment, folder);
+    }
+
+    /** The registry for an application: a new one, unless the program is a node of a cluster. */
+    synchronized Registry registry(Supplier<Registry> opener) {
+        if (!isNode) {
+            return opener.get();
+        }
+        if (registry.isEmpty()) {
+            registry = Optional.of(new KeptRegistry(opener.get()));
+        }
+        return registry.get().use();
+    }
+
+    private synchronized Optional<KeptRegistry> keptRegistry() {
+        return registry;
     }
 
     /** Whether no application was started yet. */
@@ -134,6 +186,7 @@ public final class LivePort implements AutoCloseable {
             problem = Optional.empty();
             first = false;
         }
+        keptRegistry().ifPresent(KeptRegistry::removeStopped);
         onReady.run();
     }
 

@@ -147,7 +147,8 @@ record Logging(
         }
     }
 
-    private static void install(List<LogWriter> writers, Level level) {
+    /** Synchronized, because programs in one process may start at the same time. */
+    private static synchronized void install(List<LogWriter> writers, Level level) {
         LogManager.getLogManager().reset();
         var root = Logger.getLogger("");
         for (var writer : writers) {

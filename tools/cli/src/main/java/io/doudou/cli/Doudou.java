@@ -31,7 +31,7 @@ import java.io.StringWriter;
             "  doudou run Hello.java        run a single-file service",
             "  doudou svc init user-service create a project",
             "  cd user-service",
-            "  doudou svc run -w            start it, and reload on every save",
+            "  doudou run                   start its services, and reload on every save",
             "",
             "  doudou                       run a seed node: an address that a cluster can join",
             ""

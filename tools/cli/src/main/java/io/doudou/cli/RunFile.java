@@ -9,22 +9,33 @@ import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.watch.WatchedFile;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
-/** The command {@code doudou run FILE}: runs a single-file service and reloads it on changes. */
+/**
+ * The command {@code doudou run}: runs a single-file service and reloads it on changes. For a
+ * folder it hands over to {@link RunFolder}.
+ */
 @Command(
         name = "run",
-        header = "Run a single-file service, and reload it on every save.",
+        header = "Run all services of a folder, or a single file; reload on every save.",
         description = {
             "",
-            "No project and no POM. Declare further libraries in a comment:",
+            "In a folder it finds the services, builds them, starts them as one cluster, and",
+            "prints their addresses and that of the console. Ctrl-C stops them all.",
+            "",
+            "  doudou run",
+            "  doudou run --nodes orders=3",
+            "  doudou run --port 7000       use the ports from 7000 on, instead of 6060",
+            "",
+            "A single file needs no project and no POM. Declare further libraries in a comment:",
             "//DEPS org.jsoup:jsoup:1.21.2",
             "",
             "  doudou run Hello.java",
@@ -42,20 +53,25 @@ final class RunFile implements Callable<Integer> {
     private final CommandContext context;
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The Java file.")
-    @SuppressWarnings("NullAway.Init") // picocli demands it
-    private Path file;
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FOLDER|FILE",
+            description = "A folder of services, or a Java file. Default: the current folder.")
+    private String target = ".";
 
     @Parameters(
             index = "1..*",
             paramLabel = "ARGUMENT",
-            description = "Settings of the service, such as --port 7070.")
+            description = "Settings of the services, such as --log-level debug.")
     private List<String> arguments = List.of();
 
     @Option(
             names = "--check",
-            description = "Compile the file and report errors, without starting it.")
+            description = "Compile and report errors, without starting anything.")
     private boolean check;
+
+    @Mixin private final RunFolder folder = new RunFolder();
 
     RunFile(CommandContext context) {
         this.context = context;
@@ -64,8 +80,15 @@ final class RunFile implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (target.startsWith("-")) {
+            var settings = Stream.concat(Stream.of(target), arguments.stream()).toList();
+            return folder.run(context, settings, check);
+        }
+        if (Files.isDirectory(context.resolve(target))) {
+            return folder.run(context.in(context.resolve(target)), arguments, check);
+        }
         if (check) {
-            check(JavaFile.read(context.resolve(file.toString())));
+            check(JavaFile.read(context.resolve(target)));
             return 0;
         }
         return run();
@@ -87,7 +110,7 @@ final class RunFile implements Callable<Integer> {
         try (var _ = ShutdownHook.ofThisThread();
                 var watched =
                         new WatchedFile(
-                                context.resolve(file.toString()),
+                                context.resolve(target),
                                 context.folder(),
                                 libraries(),
                                 context.shell(),
@@ -101,7 +124,7 @@ final class RunFile implements Callable<Integer> {
     }
 
     private Process start(Program service) {
-        var program = service.with(arguments);
+        var program = service.with(arguments).with(folder.flags());
         if (!Files.exists(context.resolve(".env"))) {
             for (var setting : SETTINGS.entrySet()) {
                 if (!context.environment().containsKey(setting.getKey())) {

@@ -4,8 +4,8 @@
  * <p>Options are fields, and one method does the work. Terminal, programs and environment come
  * through the constructor ({@link io.doudou.cli.CommandContext}). Uses {@code project} (files and
  * builds), {@code code} (reading and extending Java sources), {@code table}, {@code watch}, {@code
- * pack}, {@code kube}, {@code cluster}, {@code seed} and {@code shell}. Begin with {@link
- * io.doudou.cli.Doudou}.
+ * run}, {@code pack}, {@code kube}, {@code cluster}, {@code seed} and {@code shell}. Begin with
+ * {@link io.doudou.cli.Doudou}.
  */
 @NullMarked
 package io.doudou.cli;

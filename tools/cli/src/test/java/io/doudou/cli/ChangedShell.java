@@ -40,6 +40,11 @@ class ChangedShell implements Shell {
     }
 
     @Override
+    public Process startWithPipes(Program program) {
+        return system.startWithPipes(change.apply(program));
+    }
+
+    @Override
     public Optional<Path> find(String name) {
         return system.find(name);
     }

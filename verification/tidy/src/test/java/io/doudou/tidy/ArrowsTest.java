@@ -55,10 +55,10 @@ class ArrowsTest {
     }
 
     @Test
-    void onlyLiveAndSeedOfTheCliDependOnHttp() {
+    void onlyLiveRunAndSeedOfTheCliDependOnHttp() {
         var violations = forbidden(ProjectModule.CLI, dependency -> !maySeeInCli(dependency));
 
-        assertThat(violations).as("only live and seed may use a service").isEmpty();
+        assertThat(violations).as("only live, run and seed may use a service").isEmpty();
     }
 
     @Test
@@ -135,7 +135,7 @@ class ArrowsTest {
         return dependency
                         .getOriginClass()
                         .getPackageName()
-                        .matches("io\\.doudou\\.cli\\.(live|seed)")
+                        .matches("io\\.doudou\\.cli\\.(live|run|seed)")
                 || !dependency.getTargetClass().getName().matches("io\\.doudou\\.(app|http)\\..*");
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.cli.cluster;
 
 import java.util.HexFormat;
+import java.util.stream.Stream;
 
 /**
  * Masks control characters in text from other machines, because a terminal would act on them, for
@@ -15,6 +16,11 @@ public final class Printable {
         var printable = new StringBuilder();
         text.codePoints().map(c -> isPrintable(c) ? c : '?').forEach(printable::appendCodePoint);
         return printable.toString();
+    }
+
+    /** As {@link #of}, but keeps the tabs that indent source code and stack traces. */
+    public static String withTabs(String line) {
+        return String.join("\t", Stream.of(line.split("\t", -1)).map(Printable::of).toList());
     }
 
     /** Writes such characters in JSON as escapes, which programs read as the same text. */

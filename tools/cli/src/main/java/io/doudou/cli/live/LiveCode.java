@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,13 +31,34 @@ final class LiveCode implements AutoCloseable {
     private final String[] arguments;
     private final PrintStream out;
     private final LivePort port;
+    private final Listener listener;
     private Optional<Version> running = Optional.empty();
-    private long heldNanos;
+    private volatile long heldNanos;
+
+    /** Hears how the start of each version ends, on the main thread of that version. */
+    interface Listener {
+
+        /** An application accepts requests at these addresses. */
+        default void ready(List<String> addresses) {}
+
+        /** The main method has returned or thrown. */
+        default void ended(boolean failed) {}
+    }
 
     LiveCode(String[] arguments, PrintStream out) {
+        this(arguments, out, new Listener() {});
+    }
+
+    LiveCode(String[] arguments, PrintStream out, Listener listener) {
+        this.listener = listener;
         this.arguments = arguments.clone();
         this.out = out;
         this.port = new LivePort(this::onReady);
+    }
+
+    /** See {@link LivePort#runAsNode}. */
+    void runAsNode(Map<String, String> variables, Path home) {
+        port.runAsNode(variables, home);
     }
 
     void execute(LiveCommand command) {
@@ -60,6 +82,7 @@ final class LiveCode implements AutoCloseable {
     }
 
     private void stop(Version old) {
+        old.isReplaced = true;
         try {
             var stopping = Thread.ofPlatform().daemon().name("stopping").start(port::stop);
             stopping.join(STOP_TIMEOUT);
@@ -76,6 +99,7 @@ final class LiveCode implements AutoCloseable {
             heldNanos = 0;
             out.printf(Locale.ROOT, "doudou: new code is live after %.2f s%n", seconds);
         }
+        listener.ready(port.addresses());
     }
 
     @Override
@@ -89,6 +113,7 @@ final class LiveCode implements AutoCloseable {
         private final String mainClass;
         private final URLClassLoader classes;
         private final Thread thread;
+        private volatile boolean isReplaced;
 
         Version(String mainClass, List<Path> folders) {
             this.mainClass = mainClass;
@@ -101,6 +126,9 @@ final class LiveCode implements AutoCloseable {
             try {
                 var main = new MainMethod(Class.forName(mainClass, true, classes));
                 port.run(() -> main.run(arguments));
+                if (!isReplaced) {
+                    listener.ended(false);
+                }
             } catch (Throwable failure) {
                 failed(failure);
             }
@@ -110,7 +138,10 @@ final class LiveCode implements AutoCloseable {
             var reason = mainClass + " ended with " + failure;
             out.println("doudou: " + reason);
             serviceFrames(failure).forEach(line -> out.println("    at " + line));
-            port.refuse(reason);
+            if (!isReplaced) {
+                port.refuse(reason);
+                listener.ended(true);
+            }
         }
 
         /** The stack trace without the calls that lead to the main method. */

@@ -54,11 +54,13 @@ public sealed interface LiveCommand {
         };
     }
 
-    private static String encoded(String text) {
+    /** A text as one word of ASCII. */
+    static String encoded(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String decoded(String word) {
+    /** The inverse of {@link #encoded}. */
+    static String decoded(String word) {
         return new String(Base64.getDecoder().decode(word), StandardCharsets.UTF_8);
     }
 }

@@ -88,7 +88,7 @@ public final class Build {
         return project.modules().stream().allMatch(Build::isCurrent);
     }
 
-    private static boolean isCurrent(Module module) {
+    static boolean isCurrent(Module module) {
         try {
             if (!Files.isRegularFile(module.stamp())) {
                 return false;
@@ -111,7 +111,7 @@ public final class Build {
         }
     }
 
-    private static FileTime modified(Path file) {
+    static FileTime modified(Path file) {
         try {
             return Files.getLastModifiedTime(file);
         } catch (IOException vanished) {
@@ -131,7 +131,7 @@ public final class Build {
     }
 
     /** Removes the stamp, so that a build that fails or is killed is repeated. */
-    private static void begin(Module module) {
+    static void begin(Module module) {
         invalidate(module);
         try {
             FileTree.write(module.startStamp(), new byte[0]);
@@ -141,7 +141,7 @@ public final class Build {
     }
 
     /** The stamp gets the start time, so that sources changed since then are compiled again. */
-    private static void finish(Module module) {
+    static void finish(Module module) {
         try {
             if (Files.exists(module.startStamp())) { // A build may clean the folder.
                 var started = Files.getLastModifiedTime(module.startStamp());
@@ -195,7 +195,7 @@ public final class Build {
         }
     }
 
-    private static void invalidate(Module module) {
+    static void invalidate(Module module) {
         try {
             Files.deleteIfExists(module.stamp());
         } catch (IOException broken) {
@@ -207,7 +207,7 @@ public final class Build {
         return libraries.getOrDefault(module, Libraries.NONE);
     }
 
-    private Compilation compile(Module module) {
+    Compilation compile(Module module) {
         begin(module);
         var compilation = compiled(module);
         if (compilation.succeeded()) {
@@ -217,7 +217,7 @@ public final class Build {
         return compilation;
     }
 
-    private Compilation compiled(Module module) {
+    Compilation compiled(Module module) {
         var sources = module.javaFiles().stream().map(SourceText::read).toList();
         return sources.isEmpty()
                 ? new Compilation(List.of(), Map.of(), Map.of())

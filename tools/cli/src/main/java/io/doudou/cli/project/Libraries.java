@@ -52,6 +52,22 @@ public record Libraries(List<Entry> entries) {
         return new Libraries(List.copyOf(all));
     }
 
+    /** A copy with the classes of these modules in place of their installed jars. */
+    Libraries withClassesOf(List<Module> modules) {
+        return new Libraries(entries.stream().map(entry -> withClassesOf(modules, entry)).toList());
+    }
+
+    private static Entry withClassesOf(List<Module> modules, Entry entry) {
+        var path = entry.path().normalize();
+        for (var module : modules) {
+            var jar = module.name() + "-" + module.version() + ".jar";
+            if (String.valueOf(path.getFileName()).equals(jar)) {
+                return new Entry(entry.scope(), module.classes());
+            }
+        }
+        return new Entry(entry.scope(), path);
+    }
+
     /** The compile class path. */
     public List<Path> toCompile() {
         return inScope(COMPILE);

@@ -93,18 +93,43 @@ public final class Maven {
             // Errors in other services of the repository do not matter.
             command.addAll(List.of("--projects", paths(project), "--also-make"));
         }
+        run(project.root(), purpose, command);
+    }
+
+    /**
+     * Lists the libraries of some modules of a reactor and of those that they need. A module that
+     * fails stops only those that depend on it.
+     *
+     * @param reactor the POM that includes the modules
+     * @param compile whether to compile them too
+     * @throws Failure with Maven's errors, whose paths are relative to the project's root
+     */
+    void runEach(Project project, Path reactor, boolean compile) {
+        var modules =
+                project.modules().stream()
+                        .map(it -> Project.relativePath(reactor.resolveSibling(""), it.folder()))
+                        .map(path -> path.isEmpty() ? "." : path)
+                        .collect(Collectors.joining(","));
+        var command = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode", "--fail-at-end"));
+        command.addAll(List.of("--file", reactor.toString(), "--projects", modules, "--also-make"));
+        command.addAll(compile ? List.of("compile") : List.of("-Dmaven.main.skip", "compile"));
+        run(project.root(), compile ? "compiling" : "resolving libraries", command);
+    }
+
+    private void run(Path root, String purpose, List<String> build) {
+        var command = new ArrayList<>(build);
         command.addAll(
                 List.of(
                         "dependency:list",
                         "-DoutputAbsoluteArtifactFilename",
                         "-DoutputFile=target/doudou/libraries".replace('/', File.separatorChar)));
-        var maven = Program.in(project.root(), command.toArray(String[]::new));
+        var maven = Program.in(root, command.toArray(String[]::new));
         var outcome = run(maven);
         if (outcome.lines().stream().anyMatch(line -> line.contains(CACHED_FAILURE))) {
             outcome = run(maven.with(List.of("--update-snapshots")));
         }
         if (!outcome.succeeded()) {
-            var errors = new ArrayList<>(errors(outcome.lines(), project.root()));
+            var errors = new ArrayList<>(errors(outcome.lines(), root));
             errors.addAll(hints(outcome.lines()));
             throw new Failure(purpose + " failed", errors);
         }

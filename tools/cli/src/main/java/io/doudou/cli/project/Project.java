@@ -33,7 +33,11 @@ public record Project(Path root, List<Module> modules, Path home) {
             throw new Failure(
                     "there is no pom.xml in " + folder + "; create a project: doudou svc init");
         }
-        var root = outermost(folder);
+        return at(outermost(folder));
+    }
+
+    /** The project of this folder's {@code pom.xml}, whatever includes it. */
+    static Project at(Path root) {
         return new Project(root, inOrder(modulesBelow(root)), root);
     }
 
@@ -57,7 +61,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         return folder;
     }
 
-    private static boolean isModuleOf(Path parent, Path folder) {
+    static boolean isModuleOf(Path parent, Path folder) {
         var pom = parent.resolve("pom.xml");
         return Files.isRegularFile(pom)
                 && Pom.read(pom).modules().stream()
@@ -74,7 +78,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         return found;
     }
 
-    private static List<Module> inOrder(List<Module> modules) {
+    static List<Module> inOrder(List<Module> modules) {
         var ordered = new ArrayList<Module>();
         modules.forEach(module -> addAfterDependencies(module, modules, ordered, List.of()));
         return ordered;
@@ -169,7 +173,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         return new Project(root, part, homeOf(program));
     }
 
-    private List<Module> programsBelow(Path folder) {
+    List<Module> programsBelow(Path folder) {
         return modules.stream()
                 .filter(module -> module.folder().startsWith(folder))
                 .filter(module -> module.mainClass().isPresent())
@@ -181,7 +185,7 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /** The outermost folder that contains this program and no other. */
-    private Path homeOf(Module program) {
+    Path homeOf(Module program) {
         var home = program.folder();
         for (var parent = home.getParent();
                 parent != null && programsBelow(parent).size() == 1;

@@ -51,6 +51,12 @@ public interface Shell {
     /** Starts a program whose output and errors go to a file. The caller ends it. */
     Process start(Program program, Path log);
 
+    /**
+     * Starts a program whose input is a pipe, and whose output and errors go to another. The caller
+     * reads that, and ends the program.
+     */
+    Process startWithPipes(Program program);
+
     /** Finds a program on the {@code PATH} of this process. */
     Optional<Path> find(String name);
 

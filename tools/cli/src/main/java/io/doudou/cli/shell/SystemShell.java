@@ -96,6 +96,11 @@ final class SystemShell implements Shell {
         return start(builder(program).redirectErrorStream(true).redirectOutput(log.toFile()));
     }
 
+    @Override
+    public Process startWithPipes(Program program) {
+        return start(builder(program).redirectErrorStream(true));
+    }
+
     private static Process start(ProcessBuilder builder) {
         try {
             return builder.start();

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -127,6 +128,12 @@ public final class Terminal {
 
     public String red(String text) {
         return styled("31", text);
+    }
+
+    /** A text in one of a few colours, which repeat as the number grows. */
+    public String coloured(int number, String text) {
+        var codes = List.of("36", "35", "32", "34", "33", "96", "95", "92", "94");
+        return styled(codes.get(number % codes.size()), text);
     }
 
     /** A check mark, in ASCII if the terminal cannot show it. */

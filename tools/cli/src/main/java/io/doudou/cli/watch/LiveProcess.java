@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The service process under {@code svc run -w}, and the pipe for its commands. Thread-safe. */
-final class LiveProcess implements AutoCloseable {
+public final class LiveProcess implements AutoCloseable {
 
     private final Process process;
     private final Writer commands;
@@ -42,6 +42,16 @@ final class LiveProcess implements AutoCloseable {
      */
     static LiveProcess start(
             Path folder, List<Path> jars, Path work, Function<Program, Process> start) {
+        return new LiveProcess(start.apply(program(folder, jars, work, LiveMain.class)), jars);
+    }
+
+    /**
+     * A JVM with the libraries of a service and the package {@code live}.
+     *
+     * @param work a folder for this process
+     * @param main a class of that package
+     */
+    public static Program program(Path folder, List<Path> jars, Path work, Class<?> main) {
         var installed = Installation.current();
         var own =
                 installed
@@ -52,8 +62,7 @@ final class LiveProcess implements AutoCloseable {
         // Fast warm-up matters more here than peak performance.
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
         installed.flatMap(Installation::runnerFlag).ifPresent(flags::add);
-        var program = Service.program(folder, flags, classPath, LiveMain.class.getName());
-        return new LiveProcess(start.apply(program), jars);
+        return Service.program(folder, flags, classPath, main.getName());
     }
 
     /**

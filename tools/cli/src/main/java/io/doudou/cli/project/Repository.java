@@ -1,0 +1,182 @@
+package io.doudou.cli.project;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The Maven projects of a folder: the one that the folder belongs to, or those in the folders below
+ * it.
+ *
+ * @param folder where the command runs
+ * @param projects at least one
+ * @param whole the modules of all of them, each after its dependencies
+ */
+public record Repository(Path folder, List<Project> projects, Project whole) {
+
+    /** How far below the folder projects are found, as in {@code teams/shop/orders}. */
+    private static final int DEPTH_MAX = 3;
+
+    private static final Set<String> SKIPPED = Set.of("target", "node_modules", "src");
+
+    /** Doudou's own build includes its examples, which use it like any other project. */
+    private static final String DOUDOU_BUILD = "doudou-reactor";
+
+    /**
+     * Finds the projects.
+     *
+     * @throws Failure when there is none, or a POM cannot be read
+     */
+    public static Repository in(Path folder) {
+        var projects = projectFolders(folder).stream().map(Repository::project).distinct().toList();
+        if (projects.isEmpty()) {
+            throw new Failure(
+                    Failure.USAGE_ERROR,
+                    "there is no pom.xml in " + folder + " or the folders below it",
+                    List.of(
+                            "To create a project: doudou svc init NAME",
+                            "To run a single file: doudou run FILE"));
+        }
+        var modules = projects.stream().flatMap(it -> it.modules().stream()).distinct().toList();
+        var root = projects.size() == 1 ? projects.getFirst().root() : folder;
+        return new Repository(folder, projects, new Project(root, Project.inOrder(modules), root));
+    }
+
+    /** The outermost folders with a {@code pom.xml}, sorted. */
+    public static List<Path> projectFolders(Path folder) {
+        return projectFolders(folder, DEPTH_MAX).toList();
+    }
+
+    private static Stream<Path> projectFolders(Path folder, int depth) {
+        if (Files.isRegularFile(folder.resolve("pom.xml"))) {
+            return Stream.of(folder);
+        }
+        return depth == 0
+                ? Stream.empty()
+                : children(folder).stream().flatMap(child -> projectFolders(child, depth - 1));
+    }
+
+    private static List<Path> children(Path folder) {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(Repository::mayHoldProjects).sorted().toList();
+        } catch (IOException unreadable) {
+            return List.of(); // Such as the data of a database that another user runs.
+        }
+    }
+
+    private static boolean mayHoldProjects(Path path) {
+        var name = String.valueOf(path.getFileName());
+        return !name.startsWith(".") && !SKIPPED.contains(name) && Files.isDirectory(path);
+    }
+
+    private static Project project(Path folder) {
+        var root = folder;
+        for (var outer = including(root); outer.isPresent(); outer = including(root)) {
+            if (Pom.read(outer.get().resolve("pom.xml")).artifact().equals(DOUDOU_BUILD)) {
+                return Project.at(topmostWithParent(folder));
+            }
+            root = outer.get();
+        }
+        return Project.at(root);
+    }
+
+    private static Optional<Path> including(Path folder) {
+        return Stream.iterate(folder.getParent(), it -> it != null, Path::getParent)
+                .filter(parent -> Project.isModuleOf(parent, folder))
+                .findFirst();
+    }
+
+    private static Path topmostWithParent(Path folder) {
+        var parent = Pom.read(folder.resolve("pom.xml")).parent().orElse("io.doudou:");
+        return parent.startsWith("io.doudou:")
+                ? folder
+                : including(folder).map(Repository::topmostWithParent).orElse(folder);
+    }
+
+    /**
+     * The modules with a main class below the folder; if there are none, those nearest to it.
+     *
+     * @throws Failure when the projects have none
+     */
+    public List<Module> programs() {
+        var near = folder;
+        while (whole.programsBelow(near).isEmpty() && !whole.root().startsWith(near)) {
+            near = Optional.ofNullable(near.getParent()).orElse(whole.root());
+        }
+        var programs = whole.programsBelow(near);
+        if (programs.isEmpty()) {
+            throw new Failure(
+                    "no module below %s sets the property doudou.main, so there is nothing to run"
+                            .formatted(folder));
+        }
+        return programs;
+    }
+
+    /** The folder in which a program runs: the same as under {@code svc run}. */
+    public Path home(Module program) {
+        var project = projectOf(program);
+        return project.programsBelow(project.root()).size() == 1
+                ? project.root()
+                : project.homeOf(program);
+    }
+
+    Project projectOf(Module module) {
+        return projects.stream()
+                .filter(project -> project.modules().contains(module))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A module with its parents and all that it depends on, each after its dependencies. */
+    public List<Module> needs(Module module) {
+        var found = new LinkedHashSet<Module>();
+        var open = new ArrayDeque<>(List.of(module));
+        while (!open.isEmpty()) {
+            var next = open.remove();
+            if (found.add(next)) {
+                parent(next).ifPresent(open::add);
+                whole.modules().stream().filter(it -> dependsOn(next, it)).forEach(open::add);
+            }
+        }
+        return whole.modules().stream().filter(found::contains).toList();
+    }
+
+    /** Whether a module declares a dependency on another, other than for its tests. */
+    private boolean dependsOn(Module module, Module other) {
+        return module.pom().dependencyDetails().stream()
+                .filter(dependency -> !dependency.scope().equals("test"))
+                .anyMatch(
+                        dependency -> List.of(dependency.name().split(":")).contains(other.name()));
+    }
+
+    /** A module and its parents in the repository, the topmost first. */
+    List<Module> lineage(Module module) {
+        var lineage = new ArrayList<>(List.of(module));
+        for (var parent = parent(module);
+                parent.isPresent() && !lineage.contains(parent.get());
+                parent = parent(parent.get())) {
+            lineage.addFirst(parent.get());
+        }
+        return lineage;
+    }
+
+    private Optional<Module> parent(Module module) {
+        var coordinates = module.pom().parent().orElse("");
+        return Stream.concat(projectOf(module).modules().stream(), whole.modules().stream())
+                .filter(it -> !it.equals(module) && coordinates.contains(":" + it.name() + ":"))
+                .findFirst();
+    }
+
+    /** Whether a module has Doudou's gateway among its dependencies. */
+    public boolean isGateway(Module module) {
+        return module.pom().dependencyDetails().stream()
+                .anyMatch(it -> it.is("io.doudou", "doudou-gateway") && !it.scope().equals("test"));
+    }
+}

@@ -1,0 +1,243 @@
+package io.doudou.cli.project;
+
+import io.doudou.cli.shell.Terminal;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Brings programs of a repository up to date. Each module is compiled in this process if {@link
+ * Build} can do that; one Maven run compiles the others. A module that fails stops only those that
+ * depend on it. Thread-safe.
+ */
+public final class RepositoryBuild {
+
+    private final Repository repository;
+    private final Reactor reactor;
+    private final Javac javac;
+    private final Terminal terminal;
+    private final Consumer<String> errorLines;
+    private final String doudouVersion;
+
+    // Guarded by this object.
+    private final Map<Module, Libraries> libraries = new HashMap<>();
+    private final Map<Module, List<String>> errors = new HashMap<>();
+
+    /** The modules that the last update compiled, whose sources may have times in the future. */
+    private final Set<Module> compiled = new HashSet<>();
+
+    /**
+     * @param reactor runs Maven for this repository
+     * @param errorLines prints a line of an error, which may quote a source
+     * @param doudouVersion the version of this generator
+     */
+    public RepositoryBuild(
+            Repository repository,
+            Reactor reactor,
+            Javac javac,
+            Terminal terminal,
+            Consumer<String> errorLines,
+            String doudouVersion) {
+        this.errorLines = errorLines;
+        this.repository = repository;
+        this.reactor = reactor;
+        this.javac = javac;
+        this.terminal = terminal;
+        this.doudouVersion = doudouVersion;
+    }
+
+    /**
+     * Builds what is outdated of these programs, and prints the errors.
+     *
+     * @param beforeMaven called when only Maven's work is left, so that the programs that are
+     *     {@linkplain #isBuilt built} need not wait for it
+     */
+    public synchronized void update(Collection<Module> programs, Runnable beforeMaven) {
+        var needed = programs.stream().flatMap(it -> repository.needs(it).stream()).toList();
+        var wanted = repository.whole().modules().stream().filter(needed::contains).toList();
+        wanted.forEach(errors::remove);
+        compiled.clear();
+        wanted.stream().filter(this::isOlderThanOtherProject).forEach(Build::invalidate);
+        invalidateOtherDependents(wanted);
+        readLibraries(wanted);
+        if (!libraries.keySet().containsAll(wanted)) {
+            runMaven(wanted, wanted.stream().anyMatch(it -> !isPlain(it) && !isCurrent(it)));
+        }
+        for (var module : wanted) {
+            if (!isCurrent(module) && isPlain(module) && isReadyToCompile(module)) {
+                compile(module);
+            }
+        }
+        var rest = wanted.stream().filter(it -> !isCurrent(it) && errors(it).isEmpty()).toList();
+        // A plain module that is left was saved again meanwhile, and the next update compiles it.
+        if (!rest.stream().allMatch(this::isPlain)) {
+            beforeMaven.run();
+            runMaven(rest, true);
+        }
+    }
+
+    /** A build of the other project alone does not know that this module depends on it. */
+    private boolean isOlderThanOtherProject(Module module) {
+        var own = repository.projectOf(module).modules();
+        var built = Build.modified(module.stamp());
+        return repository.needs(module).stream()
+                .filter(other -> !own.contains(other) && isCurrent(other))
+                .anyMatch(other -> Build.modified(other.stamp()).compareTo(built) > 0);
+    }
+
+    /** A later build of a module that is not built now, such as a bundle, must compile it. */
+    private void invalidateOtherDependents(List<Module> wanted) {
+        var outdated = wanted.stream().filter(module -> !isCurrent(module)).toList();
+        dependents(outdated).filter(it -> !wanted.contains(it)).forEach(Build::invalidate);
+    }
+
+    private void readLibraries(List<Module> modules) {
+        for (var module : modules) {
+            libraries.remove(module);
+            Libraries.known(repository.whole(), module)
+                    .map(known -> known.withClassesOf(repository.needs(module)))
+                    .ifPresent(known -> libraries.put(module, known));
+        }
+    }
+
+    /** A module that only lists others has nothing to compile. */
+    private boolean isCurrent(Module module) {
+        return compiled.contains(module)
+                || Build.isCurrent(module)
+                || (!module.pom().modules().isEmpty() && !Files.exists(module.sources()));
+    }
+
+    private boolean isPlain(Module module) {
+        var root = repository.whole().root();
+        return Build.isPlain(new Project(root, repository.lineage(module), root), doudouVersion);
+    }
+
+    private boolean isReadyToCompile(Module module) {
+        return errors(module).isEmpty()
+                && repository.needs(module).stream()
+                        .allMatch(other -> other.equals(module) || isCurrent(other));
+    }
+
+    private void compile(Module module) {
+        try {
+            var outcome = new Build.Outcome(build(module).compile(module).messages());
+            var messages = outcome.report(repository.whole(), terminal);
+            if (messages.isEmpty()) {
+                compiled.add(module);
+            } else {
+                fail(List.of(module), messages);
+            }
+        } catch (Failure failure) {
+            fail(List.of(module), List.of(failure.message()));
+        }
+    }
+
+    /** The first module of a build gives its compiler options to all. */
+    private Build build(Module module) {
+        var modules = new ArrayList<>(repository.whole().modules());
+        modules.addFirst(repository.lineage(module).getFirst());
+        var root = repository.whole().root();
+        return new Build(new Project(root, modules, root), libraries, javac);
+    }
+
+    private void fail(List<Module> modules, List<String> messages) {
+        modules.forEach(module -> errors.put(module, messages));
+        messages.stream().flatMap(String::lines).forEach(errorLines);
+    }
+
+    private void runMaven(List<Module> outdated, boolean compile) {
+        var needed = outdated.stream().flatMap(it -> repository.needs(it).stream()).toList();
+        var modules = repository.whole().modules().stream().filter(needed::contains).toList();
+        if (compile) {
+            dependents(outdated.stream().filter(it -> !isCurrent(it)).toList())
+                    .forEach(Build::invalidate);
+        }
+        try (var step =
+                terminal.step(compile ? building(outdated) : "Asking Maven for the libraries")) {
+            var outcome = reactor.run(modules, compile);
+            if (compile) {
+                compiled.addAll(modules);
+                outcome.failed().forEach(compiled::remove);
+            }
+            if (outcome.failed().isEmpty()) {
+                step.done();
+            } else {
+                step.close();
+                fail(outcome.failed(), outcome.errors());
+            }
+        }
+        readLibraries(modules);
+    }
+
+    private String building(List<Module> modules) {
+        return modules.stream()
+                .filter(module -> !isCurrent(module))
+                .map(Module::name)
+                .collect(Collectors.joining(", ", "Building ", " with Maven"));
+    }
+
+    private Stream<Module> dependents(List<Module> changed) {
+        return repository.whole().modules().stream()
+                .filter(module -> repository.needs(module).stream().anyMatch(changed::contains));
+    }
+
+    /** The errors of a module, and of those that it needs, in their last build. */
+    public synchronized List<String> errors(Module module) {
+        return repository.needs(module).stream()
+                .flatMap(it -> errors.getOrDefault(it, List.of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the classes of a program, and of all that it needs, are those of their sources. */
+    public synchronized boolean isBuilt(Module program) {
+        return libraries.containsKey(program)
+                && errors(program).isEmpty()
+                && repository.needs(program).stream().allMatch(this::isCurrent);
+    }
+
+    /** The folders with the classes of a program and of its modules. */
+    public synchronized List<Path> classes(Module program) {
+        var classes = new ArrayList<>(List.of(program.classes()));
+        runtime(program).stream().filter(ownFolders()::contains).forEach(classes::add);
+        return classes;
+    }
+
+    /** The other libraries of a program; none while they are not known. */
+    public synchronized List<Path> jars(Module program) {
+        var own = ownFolders();
+        return runtime(program).stream().filter(path -> !own.contains(path)).toList();
+    }
+
+    private List<Path> runtime(Module program) {
+        return Optional.ofNullable(libraries.get(program)).orElse(Libraries.NONE).toRun();
+    }
+
+    private Set<Path> ownFolders() {
+        var folders = new HashSet<Path>();
+        repository.whole().modules().forEach(module -> folders.add(module.classes()));
+        return folders;
+    }
+
+    /** Compiles a program and drops the result, because the first compilation is slow. */
+    public synchronized void warmUp(Module program) {
+        if (isBuilt(program)) {
+            for (var module : repository.needs(program)) {
+                if (isPlain(module)) {
+                    build(module).compiled(module);
+                }
+            }
+        }
+    }
+}

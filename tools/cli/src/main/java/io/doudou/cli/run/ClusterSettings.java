@@ -1,0 +1,139 @@
+package io.doudou.cli.run;
+
+import io.doudou.app.ApplicationOptions;
+import io.doudou.data.DatabaseAddress;
+import io.doudou.data.DatabaseOptions;
+import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** The variables that make programs the nodes of one cluster on this machine, and of no other. */
+final class ClusterSettings {
+
+    /** The same for all nodes. An empty value turns off what a {@code .env} file has. */
+    private static final Map<String, String> FIXED =
+            Map.ofEntries(
+                    Map.entry("GDD_HOST", Ports.HOST),
+                    Map.entry("GDD_HTTP_ADVERTISE", ""),
+                    Map.entry("GDD_REGISTRY", "gossip"),
+                    Map.entry("GDD_MEM_BIND", Ports.HOST),
+                    Map.entry("GDD_MEM_HOST", Ports.HOST),
+                    Map.entry("GDD_MEM_KEY", ""),
+                    Map.entry("GDD_MEM_ENCRYPTION", ""),
+                    Map.entry("GDD_MEM_DIALECT", "memberlist"),
+                    Map.entry("GDD_MEM_CIDRS_ALLOWED", ""),
+                    Map.entry("GDD_MEM_MEMBERS_FILE", ""),
+                    Map.entry("GDD_MANAGE_ENABLE", "true"),
+                    Map.entry("GDD_MANAGE_PORT", ""));
+
+    private static final Set<String> CHOSEN =
+            Set.of("GDD_MEM_SEED", "GDD_MEM_PORT", "GDD_MEM_LABEL", "GDD_MEM_NAME", "GDD_NODE_ID");
+
+    private static final Pattern LOCAL_ADDRESS =
+            Pattern.compile("\\w+://(?:localhost|127\\.0\\.0\\.1|\\[::1])(?:[:/].*)?");
+
+    private final RunOptions options;
+    private final Ports ports;
+    private final String label;
+    private final String peerKey = UUID.randomUUID().toString();
+
+    ClusterSettings(Path folder, RunOptions options, Ports ports) {
+        this.options = options;
+        this.ports = ports;
+        this.label = "run-" + Integer.toHexString(folder.toString().hashCode());
+    }
+
+    /** Whether a flag, such as {@code --mem-seed}, would override one of these variables. */
+    static boolean isReserved(String flag) {
+        var key = "GDD_" + flag.replaceFirst("^--", "").replace('-', '_').toUpperCase(Locale.ROOT);
+        return flag.startsWith("--") && (FIXED.containsKey(key) || CHOSEN.contains(key));
+    }
+
+    /** The options with which {@code doudou cluster} reaches this cluster. */
+    String clusterOptions() {
+        return "--seed " + seed() + " --label " + label;
+    }
+
+    private String seed() {
+        return Ports.HOST + ":" + ports.seed();
+    }
+
+    /** The variables of the console, through which the others join. */
+    Map<String, String> ofConsole() {
+        var variables = common(ports.console());
+        variables.put("GDD_MEM_SEED", "");
+        variables.put("GDD_MEM_PORT", String.valueOf(ports.seed()));
+        variables.put("GDD_MEM_NAME", "doudou-console");
+        return variables;
+    }
+
+    /** The variables of the gateway that the command starts. */
+    Map<String, String> ofGateway() {
+        var variables = common(ports.gateway());
+        variables.put("GDD_MEM_NAME", "doudou-gateway");
+        return variables;
+    }
+
+    /** The variables of a node, except its name as a member, which each process has anew. */
+    Map<String, String> ofNode(String node, LocalService service, List<LocalService> all) {
+        var isFrontDoor = node.equals(frontDoor(all));
+        var variables = common(isFrontDoor ? ports.gateway() : ports.node(node));
+        variables.put("GDD_NODE_ID", String.valueOf(service.nodeNames().indexOf(node) + 1));
+        var own = options.settingsIn(service.home());
+        if (own.get(ApplicationOptions.BROKER).equals("memory")) {
+            variables.put("GDD_BROKER", "http");
+        }
+        if (!service.isGateway() && own.text("GDD_HTTP_TRUSTED_PROXIES").orElse("").isBlank()) {
+            variables.put("GDD_HTTP_TRUSTED_PROXIES", Ports.HOST);
+        }
+        all.forEach(other -> dropLocalAddress(other, own, variables));
+        return variables;
+    }
+
+    /** The node that gets the port of the gateway; empty if the repository has no gateway. */
+    static String frontDoor(List<LocalService> all) {
+        return all.stream()
+                .filter(LocalService::isGateway)
+                .map(gateway -> gateway.nodeNames().getFirst())
+                .findFirst()
+                .orElse("");
+    }
+
+    private Map<String, String> common(int port) {
+        var variables = new HashMap<>(FIXED);
+        variables.put("GDD_PORT", String.valueOf(port));
+        variables.put("GDD_MEM_PORT", "0");
+        variables.put("GDD_MEM_SEED", seed());
+        variables.put("GDD_MEM_LABEL", label);
+        variables.put("GDD_MANAGE_KEY", peerKey);
+        return variables;
+    }
+
+    /** An address such as {@code USERSVC=http://localhost:6061} names a port of another start. */
+    private void dropLocalAddress(LocalService other, Settings own, Map<String, String> variables) {
+        var name = options.settingsIn(other.home()).get(ApplicationOptions.SERVICE_NAME);
+        var key = Registry.addressKey(name);
+        if (!name.isEmpty() && LOCAL_ADDRESS.matcher(own.text(key).orElse("")).matches()) {
+            variables.put(key, "");
+        }
+    }
+
+    /**
+     * The variable that keeps the default database of a service in its folder, although its process
+     * runs in another; none if it has chosen a database.
+     */
+    Map<String, String> ofDatabase(LocalService service) {
+        var own = options.settingsIn(service.home());
+        return own.get(DatabaseOptions.URL).isBlank() && own.get(DatabaseOptions.HOST).isBlank()
+                ? Map.of(DatabaseOptions.URL.key(), DatabaseAddress.of(own, service.home()).url())
+                : Map.of();
+    }
+}

@@ -1,0 +1,116 @@
+package io.doudou.cli.run;
+
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Repository;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The programs of a repository that are run, chosen so that no service runs twice.
+ *
+ * @param services sorted by name
+ * @param notes one sentence for each program that is left out
+ */
+record Plan(Repository repository, List<LocalService> services, List<String> notes) {
+
+    /**
+     * Finds the services of a folder.
+     *
+     * @param nodes the number of nodes by the name of a service
+     * @throws Failure when there is none, or {@code nodes} names an unknown one
+     */
+    static Plan of(Path folder, Map<String, Integer> nodes) {
+        var repository = Repository.in(folder);
+        var notes = new ArrayList<String>();
+        var programs = withoutDuplicates(repository, notes);
+        var services = new ArrayList<LocalService>();
+        for (var program : programs) {
+            var name = name(repository, program, programs);
+            int count = nodes.getOrDefault(name, 1);
+            var home = repository.home(program);
+            services.add(
+                    new LocalService(name, program, home, count, repository.isGateway(program)));
+        }
+        services.sort(Comparator.comparing(LocalService::name));
+        var names = services.stream().map(LocalService::name).toList();
+        for (var name : nodes.keySet()) {
+            if (!names.contains(name)) {
+                throw Failure.usageError(
+                        "--nodes names '%s', but the services are %s"
+                                .formatted(name, String.join(", ", names)));
+            }
+        }
+        return new Plan(repository, List.copyOf(services), List.copyOf(notes));
+    }
+
+    /**
+     * Leaves out a program that only bundles others. If it has a service of its own too, it runs in
+     * their place.
+     */
+    private static List<Module> withoutDuplicates(Repository repository, List<String> notes) {
+        var programs = new ArrayList<>(repository.programs());
+        for (var program : List.copyOf(programs)) {
+            var others =
+                    repository.needs(program).stream()
+                            .filter(other -> !other.equals(program) && programs.contains(other))
+                            .toList();
+            var parts = others.stream().filter(it -> Sources.runs(program, it)).toList();
+            if (parts.isEmpty()) {
+                continue;
+            }
+            var names = String.join(", ", parts.stream().map(Module::name).toList());
+            if (Sources.servesMoreThan(program, parts)) {
+                programs.removeAll(parts);
+                notes.add(program.name() + " runs " + names + " too");
+            } else {
+                programs.remove(program);
+                notes.add(program.name() + " is left out, because it only bundles " + names);
+            }
+        }
+        return programs;
+    }
+
+    /** The name of the program's folder; its path if another program's folder has that name too. */
+    private static String name(Repository repository, Module program, List<Module> all) {
+        var home = repository.home(program);
+        var name = String.valueOf(home.getFileName());
+        var namesakes = all.stream().filter(it -> repository.home(it).endsWith(name)).count();
+        return namesakes == 1
+                ? name
+                : repository.whole().relativePath(program.folder()).replace('/', '-');
+    }
+
+    /** The services whose code or settings are among these files. */
+    List<LocalService> affectedBy(Collection<Path> files) {
+        return services.stream()
+                .filter(service -> files.stream().anyMatch(file -> affects(file, service)))
+                .toList();
+    }
+
+    private boolean affects(Path file, LocalService service) {
+        if (isSettingsFile(file)) {
+            return service.readsSettingsIn(file.resolveSibling(""));
+        }
+        return repository.needs(service.module()).stream()
+                .anyMatch(module -> file.startsWith(module.folder().resolve("src")));
+    }
+
+    static boolean isSettingsFile(Path file) {
+        return String.valueOf(file.getFileName()).startsWith(".env");
+    }
+
+    /** Whether the command should start a gateway: something is public, and no program is one. */
+    boolean needsGateway() {
+        return services.stream().noneMatch(LocalService::isGateway)
+                && services.stream()
+                        .flatMap(service -> repository.needs(service.module()).stream())
+                        .distinct()
+                        .anyMatch(Sources::marksPublic);
+    }
+}

@@ -1,0 +1,88 @@
+package io.doudou.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.cli.project.FileTree;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** The ports and variables that keep a run apart from everything else on its machine. */
+class ClusterSettingsTest {
+
+    private static final RunOptions DEFAULTS = RunOptions.of(false, List.of(), List.of(), Map.of());
+
+    @Test
+    void twoRunsShareNeitherPortsNorACluster() {
+        try (var one = Ports.claim(21_000, 50);
+                var other = Ports.claim(21_000, 50)) {
+            var first = new ClusterSettings(Path.of("shop"), DEFAULTS, one).ofGateway();
+            var second = new ClusterSettings(Path.of("bank"), DEFAULTS, other).ofGateway();
+
+            assertThat(other.gateway() / Ports.BLOCK).isNotEqualTo(one.gateway() / Ports.BLOCK);
+            for (var key : List.of("GDD_PORT", "GDD_MEM_SEED", "GDD_MEM_LABEL", "GDD_MANAGE_KEY")) {
+                assertThat(first.get(key)).as(key).isNotEqualTo(second.get(key));
+            }
+            assertThat(one.node("users")).isEqualTo(one.node("users")).isNotEqualTo(one.node("b"));
+            assertThatThrownBy(() -> Ports.claim(OptionalInt.of(one.gateway())))
+                    .hasMessageEndingWith("is in use; choose others with --port");
+        }
+    }
+
+    @Test
+    void aNodeStaysOnLoopbackAndKeepsOnlyWhatLiesOutsideTheRun(@TempDir Path folder)
+            throws IOException {
+        service(folder, "users", "GDD_SERVICE_NAME=usersvc");
+        service(folder, "mail", "GDD_SERVICE_NAME=mailsvc\nGDD_BROKER=nats");
+        service(
+                folder,
+                "orders",
+                "GDD_HOST=\nUSERSVC=http://localhost:6061\nMAILSVC=https://mail.example");
+        var all = Plan.of(folder, Map.of()).services();
+        try (var ports = Ports.claim(OptionalInt.of(0))) {
+            var settings = new ClusterSettings(folder, DEFAULTS, ports);
+
+            assertThat(settings.ofNode("orders", all.get(1), all))
+                    .containsEntry("GDD_HOST", "127.0.0.1")
+                    .containsEntry("GDD_MEM_BIND", "127.0.0.1")
+                    .containsEntry("GDD_BROKER", "http")
+                    .containsEntry("USERSVC", "")
+                    .doesNotContainKey("MAILSVC");
+            assertThat(settings.ofNode("mail", all.get(0), all)).doesNotContainKey("GDD_BROKER");
+        }
+    }
+
+    @Test
+    void theCommandLineCannotUndoTheseSettings() {
+        var options = options(List.of("orders=3"), "--port=7000", "--log-level", "debug");
+        assertThat(options.port()).hasValue(7000);
+        assertThat(options.nodes()).isEqualTo(Map.of("orders", 3));
+        assertThat(options.arguments()).containsExactly("--log-level", "debug");
+
+        assertThatThrownBy(() -> options(List.of(), "--host=0.0.0.0"))
+                .hasMessageStartingWith("doudou run chooses --host itself");
+        assertThatThrownBy(() -> options(List.of(), "--port"))
+                .hasMessageStartingWith("--port must");
+        assertThatThrownBy(() -> options(List.of("orders=0")))
+                .hasMessageStartingWith("--nodes must");
+    }
+
+    private static RunOptions options(List<String> nodes, String... settings) {
+        return RunOptions.of(false, nodes, List.of(settings), Map.of());
+    }
+
+    private static void service(Path folder, String name, String settings) throws IOException {
+        FileTree.write(folder.resolve(name).resolve(".env"), settings);
+        FileTree.write(
+                folder.resolve(name).resolve("pom.xml"),
+                "<project><artifactId>%s</artifactId><properties><doudou.main>Main</doudou.main></properties></project>"
+                        .formatted(name));
+    }
+}
