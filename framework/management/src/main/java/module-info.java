@@ -11,6 +11,7 @@ module io.doudou.management {
     requires io.prometheus.writer.text;
     requires io.prometheus.metrics.instrumentation.jvm;
     requires io.prometheus.metrics.model;
+    requires java.net.http;
 
     provides io.doudou.http.Surface with
             io.doudou.management.Management;

@@ -659,10 +659,14 @@ public final class Application implements AutoCloseable, ServiceClients {
         }
 
         @Override
-        public void look(Check check) throws Exception {
+        public List<Service> announced() {
             var parts = running;
-            List<Service> announced = parts == null ? List.of() : parts.announcement().services();
-            var context = new Surroundings(check.limit(), connections.registry(), announced);
+            return parts == null ? List.of() : parts.announcement().services();
+        }
+
+        @Override
+        public void look(Check check) throws Exception {
+            var context = new Surroundings(check.limit(), connections.registry(), announced());
             Caller.PROGRAM.call(
                     () -> {
                         check.inspection().look(context);

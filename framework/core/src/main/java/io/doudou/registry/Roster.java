@@ -4,8 +4,8 @@ import io.doudou.api.Spi;
 import io.doudou.figure.Figure;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The registry view: the nodes and metrics that a registry shows to operators. Thread-safe; may
@@ -36,8 +36,13 @@ public interface Roster {
 
             private static Sighting alive(Service service, Node node) {
                 var pages = node.metadata().get(Sighting.PAGES_PORT);
-                Map<String, String> details =
-                        pages == null ? Map.of() : Map.of(Sighting.PAGES_PORT, pages);
+                var details = new HashMap<String, String>();
+                if (pages != null) {
+                    details.put(Sighting.PAGES_PORT, pages);
+                }
+                if (!service.version().isEmpty()) {
+                    details.put(Sighting.VERSION, service.version());
+                }
                 return new Sighting(
                         service.name(), node.id(), node.address(), Sighting.Status.ALIVE, details);
             }

@@ -2,6 +2,7 @@ package io.doudou.registry;
 
 import io.doudou.api.Spi;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,11 +39,22 @@ public record Sighting(
      */
     public static final String PAGES_PORT = "pages";
 
+    /** The version of its service. */
+    public static final String VERSION = "version";
+
+    /** The names of all its services, one on each line, if it has several. */
+    public static final String SERVICES = "services";
+
     /** Further metadata, as JSON. */
     public static final String NOTE = "note";
 
     public Sighting {
         details = Map.copyOf(details);
+    }
+
+    /** The names of all its services. */
+    public List<String> services() {
+        return details.getOrDefault(SERVICES, service).lines().toList();
     }
 
     /** Whether a node is alive. */

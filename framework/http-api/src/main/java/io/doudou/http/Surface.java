@@ -8,6 +8,7 @@ import io.doudou.health.Check;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Roster;
+import io.doudou.registry.Service;
 import io.doudou.task.WorkerStatus;
 
 import java.util.List;
@@ -86,6 +87,11 @@ public interface Surface {
 
         /** The registry view: all nodes and metrics that the registry shows to operators. */
         Roster roster();
+
+        /** The services as this node has registered them; none before it has started. */
+        default List<Service> announced() {
+            return List.of();
+        }
 
         /** Whether the application is ready: false before the port is bound and while stopping. */
         boolean ready();

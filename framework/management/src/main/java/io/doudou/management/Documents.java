@@ -77,6 +77,20 @@ final class Documents {
         throw new Fault(404, "service.unknown", "Unknown service.");
     }
 
+    /** OpenAPI 3.0.3 of all interfaces with one service name, without the address of a server. */
+    Json ofName(String service) throws IOException {
+        var parts = new ArrayList<OpenApiMerge.Part>();
+        for (var routes : documented()) {
+            if (routes.service().equals(service)) {
+                parts.add(new OpenApiMerge.Part(service, document(routes, ".openapi.json")));
+            }
+        }
+        if (parts.isEmpty()) {
+            throw new Fault(404, "document.missing", "There is no OpenAPI document for " + service);
+        }
+        return OpenApiMerge.of(parts);
+    }
+
     /** The list of documents, for the menu of the page. */
     Response services(Request request) throws IOException {
         var list = new ArrayList<Json>();

@@ -14,7 +14,6 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;
 
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,12 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Shows the queues of this node and their dead letters, and replays or deletes those, for {@code
- * doudou events}. Dead letters hold users' data, so without a login only this machine gets at them.
- * Changes need PUT or DELETE, which browsers do not send across sites.
+ * doudou events}. The caller checks the rights.
  */
 final class EventsPage {
 
@@ -45,14 +42,14 @@ final class EventsPage {
         this.application = application;
     }
 
-    Response queues(Request request) {
+    Json queues() {
         var parts = new LinkedHashMap<List<String>, List<NamedQueue>>();
         for (var each : NamedQueue.of(application)) {
             parts.computeIfAbsent(List.of(each.name(), each.topic()), _ -> new ArrayList<>())
                     .add(each);
         }
         var queues = parts.values().stream().map(EventsPage::describe);
-        return JsonResponse.of(200, Json.object().put("queues", queues.toList()));
+        return Json.object().put("queues", queues.toList());
     }
 
     /** Adds up what the broker and the outboxes have of one queue. */
@@ -88,9 +85,7 @@ final class EventsPage {
     /** Deletes a queue that is gone for good from the outbox, with its events and dead letters. */
     Response forget(Request request) {
         var stored =
-                chosen(request, Input.of(request)).stream()
-                        .flatMap(each -> each.stored().stream())
-                        .toList();
+                chosen(Input.of(request)).stream().flatMap(each -> each.stored().stream()).toList();
         var topics = stored.stream().map(StoredQueue::topic).distinct().toList();
         if (topics.isEmpty()) {
             throw notForgotten("No outbox of this node keeps that queue; ask a publisher.");
@@ -119,7 +114,7 @@ final class EventsPage {
         input.check("max", max >= 1 && max <= LISTED_MAX, "must be 1 to " + LISTED_MAX);
         var found = new ArrayList<Json>();
         try {
-            for (var queue : chosen(request, input)) {
+            for (var queue : chosen(input)) {
                 id.ifPresentOrElse(
                         wanted -> find(queue, wanted, found), () -> summarize(queue, max, found));
             }
@@ -163,7 +158,7 @@ final class EventsPage {
         var ids = input.query("id").list(Scalar.STRING);
         var isAll = Boolean.TRUE.equals(input.query("all").optional(Scalar.BOOLEAN));
         input.check("id", ids.isEmpty() == isAll, "is required unless all=true; do not send both");
-        var queues = chosen(request, input);
+        var queues = chosen(input);
         if (isAll && queues.getFirst().isShared()) {
             throw new Fault(
                     409,
@@ -187,7 +182,7 @@ final class EventsPage {
 
     /** How far the last replay or deletion of a queue is. */
     Response progress(Request request) throws InterruptedException {
-        var queue = chosen(request, Input.of(request)).getFirst().name();
+        var queue = chosen(Input.of(request)).getFirst().name();
         var change =
                 lastChange(queue)
                         .orElseThrow(
@@ -206,8 +201,7 @@ final class EventsPage {
     }
 
     /** The subscriptions of the {@code queue}, to one {@code topic} if that is given. */
-    private List<NamedQueue> chosen(Request request, Input input) {
-        requireLoginOrThisMachine(request);
+    private List<NamedQueue> chosen(Input input) {
         var name = input.query("queue").required(Scalar.STRING);
         var topic = input.query("topic").optional(Scalar.STRING);
         input.throwIfInvalid();
@@ -231,32 +225,5 @@ final class EventsPage {
                             + ".");
         }
         return chosen;
-    }
-
-    private void requireLoginOrThisMachine(Request request) {
-        var settings = application.settings();
-        var hasLogin =
-                !settings.get(ManagementOptions.PASS).isBlank()
-                        || !settings.get(ManagementOptions.ROLE).isEmpty();
-        if (!hasLogin && !isFromThisMachine(request)) {
-            throw new Fault(
-                    403,
-                    "events.no-login",
-                    "Dead letters are served to other machines only with a login; set"
-                            + " GDD_MANAGE_USER and GDD_MANAGE_PASS, or GDD_MANAGE_ROLE.");
-        }
-    }
-
-    /** A proxy on this machine forwards the requests of others. */
-    private static boolean isFromThisMachine(Request request) {
-        var isForwarded =
-                Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
-                        .anyMatch(name -> request.headers().first(name).isPresent());
-        try {
-            return !isForwarded
-                    && InetAddress.ofLiteral(request.remoteAddress()).isLoopbackAddress();
-        } catch (IllegalArgumentException noAddress) {
-            return false;
-        }
     }
 }

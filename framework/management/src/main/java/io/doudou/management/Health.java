@@ -4,6 +4,7 @@ import io.doudou.codec.tree.Json;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;
+import io.doudou.management.console.ConsoleAccess;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
@@ -38,9 +39,10 @@ final class Health {
      * Responds within a second, and contains neither reasons nor optional checks.
      */
     Response ready(Request request) throws InterruptedException {
-        return application.ready()
-                ? report(checks.critical(), CheckResult::summary, Json.object())
-                : stopping();
+        return respond(
+                application.ready()
+                        ? report(checks.critical(), CheckResult::summary, Json.object())
+                        : stopping());
     }
 
     /**
@@ -48,6 +50,11 @@ final class Health {
      * information about the process.
      */
     Response detailed(Request request) throws InterruptedException {
+        return respond(new ConsoleAccess(application.settings()).shown(detailed(), request));
+    }
+
+    /** The detailed report with all its reasons. */
+    Json detailed() throws InterruptedException {
         return application.ready()
                 ? report(checks.run(), CheckResult::full, details())
                 : stopping();
@@ -73,7 +80,7 @@ final class Health {
         return tree;
     }
 
-    private static Response report(
+    private static Json report(
             List<CheckResult> results,
             Function<CheckResult, Json.Members> formatter,
             Json.Members details) {
@@ -81,13 +88,16 @@ final class Health {
         var tree = Json.object();
         tree.put("status", isDown ? DOWN : UP);
         tree.putIfNotEmpty("checks", results.stream().map(formatter).toList());
-        tree.putAll(details);
-        return JsonResponse.of(isDown ? 503 : 200, tree);
+        return tree.putAll(details);
     }
 
-    /** The response of a node that is starting or stopping, and should get no requests. */
-    private static Response stopping() {
-        return JsonResponse.of(503, Json.object().put("status", DOWN));
+    private static Response respond(Json report) {
+        return JsonResponse.of(report.at("status").text().equals(DOWN) ? 503 : 200, report);
+    }
+
+    /** The report of a node that is starting or stopping, and should get no requests. */
+    private static Json stopping() {
+        return Json.object().put("status", DOWN);
     }
 
     private static Json.Members info() {

@@ -12,14 +12,16 @@ final class LazyPages {
 
     private final Surface.Mounted application;
     private final RequestMetrics metrics;
+    private final Health health;
     private final Ticker ticker;
 
     // Guarded by this.
     private Map<Page, Handler> handlers = Map.of();
 
-    LazyPages(Surface.Mounted application, RequestMetrics metrics, Ticker ticker) {
+    LazyPages(Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
         this.application = application;
         this.metrics = metrics;
+        this.health = health;
         this.ticker = ticker;
     }
 
@@ -29,7 +31,7 @@ final class LazyPages {
 
     private synchronized Handler loaded(Page page) {
         if (handlers.isEmpty()) {
-            handlers = PageHandlers.of(application, metrics, ticker);
+            handlers = PageHandlers.of(application, metrics, health, ticker);
         }
         return Objects.requireNonNull(handlers.get(page));
     }

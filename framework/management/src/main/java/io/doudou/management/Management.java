@@ -62,7 +62,10 @@ public final class Management implements Surface, NodeRecorder.Source {
             return application.checks().isEmpty()
                     ? Mount.NOTHING
                     : mounted(
-                            probes(application, guard(application)),
+                            probes(
+                                    application,
+                                    new Health(application, ticker),
+                                    guard(application)),
                             route -> Mount.NO_FILTER,
                             application);
         }
@@ -93,25 +96,32 @@ public final class Management implements Surface, NodeRecorder.Source {
 
     private List<Route> routes(Mounted application, RequestMetrics metrics) {
         var guard = guard(application);
-        var pages = new LazyPages(application, metrics, ticker);
+        ManagementOptions.checkKey(application.settings());
+        var health = new Health(application, ticker);
+        var pages = new LazyPages(application, metrics, health, ticker);
         var routes = new ArrayList<Route>();
         for (var page : Page.values()) {
             if (!page.needsLogLevels() || application.logLevels().isPresent()) {
                 var route =
                         route(page.method, BASE + page.path, page.routeName, pages.handler(page));
-                routes.add(guard.apply(route));
+                routes.add(page == Page.PEER ? forPeers(route) : guard.apply(route));
             }
         }
-        routes.addAll(probes(application, guard));
+        routes.addAll(probes(application, health, guard));
         return routes;
+    }
+
+    /** Nodes have no user's login; the handler authenticates them by their key. */
+    private static Route forPeers(Route route) {
+        return route.consuming(MediaType.JSON);
     }
 
     /**
      * The health probes, at the paths of go-micro and at our own. Those for orchestrators need no
      * password, and give no reasons; {@code /health} gives them, and needs the password.
      */
-    private List<Route> probes(Mounted application, UnaryOperator<Route> guard) {
-        var health = new Health(application, ticker);
+    private static List<Route> probes(
+            Mounted application, Health health, UnaryOperator<Route> guard) {
         return Stream.of(
                         get("GetLive", "/health/live", health::live),
                         get("GetReady", "/health/ready", health::ready),

@@ -2,9 +2,11 @@ package io.doudou.management;
 
 import io.doudou.api.Api;
 import io.doudou.http.HttpOptions;
+import io.doudou.management.console.ConsoleAccess;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Settings of the management pages. */
@@ -47,10 +49,46 @@ public final class ManagementOptions {
      */
     public static final Option<Boolean> RECORD = Option.flag("GDD_MANAGE_RECORD", true);
 
+    /**
+     * The secret with which nodes authenticate each other for the console: at least 16 random
+     * characters, the same on all nodes. It opens the console's data and actions of every node that
+     * has it. Needed with {@code GDD_MANAGE_ROLE}, and where the passwords of nodes differ. Empty:
+     * it is derived from {@code GDD_MANAGE_USER} and {@code GDD_MANAGE_PASS}.
+     */
+    public static final Option<String> KEY = Option.text("GDD_MANAGE_KEY", "").secret();
+
+    /**
+     * How long the console waits for other nodes. Raise it if distant or busy nodes are reported as
+     * hanging; while one really hangs, each page takes this long.
+     */
+    public static final Option<Duration> PEER_TIMEOUT =
+            Option.duration("GDD_MANAGE_PEER_TIMEOUT", Duration.ofMillis(700))
+                    .within(Duration.ofMillis(10), Duration.ofMinutes(1));
+
     /** All options of this module. */
-    public static final List<Option<?>> ALL = List.of(ENABLE, PORT, USER, PASS, ROLE, RECORD);
+    public static final List<Option<?>> ALL =
+            List.of(ENABLE, PORT, USER, PASS, ROLE, RECORD, KEY, PEER_TIMEOUT);
+
+    private static final int KEY_CHARS_MIN = 16;
 
     private ManagementOptions() {}
+
+    /** Refuses a key that can be guessed, or that a node would use for users without a login. */
+    static void checkKey(Settings settings) {
+        var key = settings.get(KEY);
+        if (key.isBlank()) {
+            return;
+        }
+        if (key.length() < KEY_CHARS_MIN) {
+            throw new IllegalArgumentException(
+                    KEY.key() + " must have at least " + KEY_CHARS_MIN + " characters");
+        }
+        if (!ConsoleAccess.hasLogin(settings)) {
+            throw new IllegalArgumentException(
+                    "%s is set, but the management pages have no login, so they would show other nodes to everyone; set %s and %s, or %s"
+                            .formatted(KEY.key(), USER.key(), PASS.key(), ROLE.key()));
+        }
+    }
 
     /** Whether the pages are on another port than the services. */
     static boolean hasOwnPort(Settings settings) {

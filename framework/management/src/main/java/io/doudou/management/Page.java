@@ -23,6 +23,17 @@ enum Page {
     DELETE_DEAD_LETTERS("DeleteDeadLetters", "DELETE", "/dead-letters"),
     REPLAY_DEAD_LETTERS("ReplayDeadLetters", "PUT", "/dead-letters/replay"),
     DEAD_LETTER_PROGRESS("GetDeadLetterProgress", "GET", "/dead-letters/progress"),
+    MAP("GetConsoleMap", "GET", "/api/map"),
+    SERVICE("GetConsoleService", "GET", "/api/service"),
+    DOCUMENT("GetConsoleOpenAPI", "GET", "/api/openapi"),
+    SETTINGS("GetConsoleSettings", "GET", "/api/settings"),
+    TRACES("GetConsoleTraces", "GET", "/api/traces"),
+    TRACE("GetConsoleTrace", "GET", "/api/trace"),
+    SERVICE_LOG_LEVEL("PutConsoleLogLevel", "PUT", "/api/log-level"),
+    NODE_DEAD_LETTERS("GetConsoleDeadLetters", "GET", "/api/dead-letters"),
+    NODE_REPLAY("ReplayConsoleDeadLetters", "PUT", "/api/dead-letters/replay"),
+    NODE_PROGRESS("GetConsoleDeadLetterProgress", "GET", "/api/dead-letters/progress"),
+    PEER("AnswerPeer", "POST", "/peer"),
     PROBLEM("GetProblem", "GET", "/problem");
 
     final String routeName;

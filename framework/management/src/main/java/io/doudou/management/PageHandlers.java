@@ -2,10 +2,13 @@ package io.doudou.management;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.fault.Fault;
 import io.doudou.http.Handler;
+import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.Surface;
+import io.doudou.management.console.ConsoleAccess;
 import io.doudou.management.recording.Recording;
 import io.doudou.time.Ticker;
 
@@ -22,8 +25,11 @@ final class PageHandlers {
     private final RegistryPage registry;
     private final EventsPage events;
     private final Optional<LogLevelPage> logLevels;
+    private final ConsoleAccess access;
+    private final ConsolePages console;
 
-    private PageHandlers(Surface.Mounted application, RequestMetrics metrics, Ticker ticker) {
+    private PageHandlers(
+            Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
         var registryView = application.roster();
         this.application = application;
         this.documents = new Documents(application);
@@ -37,11 +43,13 @@ final class PageHandlers {
         this.registry = new RegistryPage(registryView, application::ready, ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
+        this.access = new ConsoleAccess(application.settings());
+        this.console = new ConsolePages(application, health, events, documents, ticker);
     }
 
     static Map<Page, Handler> of(
-            Surface.Mounted application, RequestMetrics metrics, Ticker ticker) {
-        var handlers = new PageHandlers(application, metrics, ticker);
+            Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
+        var handlers = new PageHandlers(application, metrics, health, ticker);
         var all = new EnumMap<Page, Handler>(Page.class);
         for (var page : Page.values()) {
             all.put(page, handlers.handler(page));
@@ -65,14 +73,46 @@ final class PageHandlers {
             case CONFIG -> Assets.page("config.html", title());
             case CONFIG_JSON -> new ConfigPage(application)::json;
             case LOG_LEVEL -> request -> logLevels.orElseThrow().show(request);
-            case CHANGE_LOG_LEVEL -> request -> logLevels.orElseThrow().change(request);
-            case QUEUES -> events::queues;
-            case FORGET_QUEUE -> events::forget;
-            case DEAD_LETTERS -> events::deadLetters;
-            case DELETE_DEAD_LETTERS -> events::delete;
-            case REPLAY_DEAD_LETTERS -> events::replay;
-            case DEAD_LETTER_PROGRESS -> events::progress;
+            case CHANGE_LOG_LEVEL -> this::changeLogLevel;
+            case QUEUES -> request -> JsonResponse.of(200, access.shown(events.queues(), request));
+            case FORGET_QUEUE -> ofDeadLetters(events::forget);
+            case DEAD_LETTERS -> ofDeadLetters(events::deadLetters);
+            case DELETE_DEAD_LETTERS -> ofDeadLetters(events::delete);
+            case REPLAY_DEAD_LETTERS -> ofDeadLetters(events::replay);
+            case DEAD_LETTER_PROGRESS -> ofDeadLetters(events::progress);
+            case MAP -> request -> console.get().map(request);
+            case SERVICE -> request -> console.get().service(request);
+            case DOCUMENT -> request -> console.get().document(request);
+            case SETTINGS -> request -> console.get().settings(request);
+            case TRACES -> request -> console.get().traces(request);
+            case TRACE -> request -> console.get().trace(request);
+            case SERVICE_LOG_LEVEL -> request -> console.get().changeLogLevel(request);
+            case NODE_DEAD_LETTERS -> request -> console.get().deadLetters(request);
+            case NODE_REPLAY -> request -> console.get().replay(request);
+            case NODE_PROGRESS -> request -> console.get().progress(request);
+            case PEER -> request -> console.get().peer(request);
             case PROBLEM -> _ -> problem();
+        };
+    }
+
+    private Response changeLogLevel(Request request) {
+        access.requireTrusted(request);
+        return logLevels.orElseThrow().change(request);
+    }
+
+    /** Dead letters hold users' data. */
+    private Handler ofDeadLetters(Handler page) {
+        return request -> {
+            ConsoleAccess.requireSameOrigin(request);
+            if (!access.isTrusted(request)) {
+                throw new Fault(
+                        403,
+                        "events.no-login",
+                        "Dead letters are served to other machines, or at another name than"
+                                + " localhost, only with a login; set GDD_MANAGE_USER and"
+                                + " GDD_MANAGE_PASS, or GDD_MANAGE_ROLE.");
+            }
+            return page.handle(request);
         };
     }
 

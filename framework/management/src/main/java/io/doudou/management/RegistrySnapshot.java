@@ -71,6 +71,7 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
         var details = state.details();
         var tree = Json.object();
         tree.put("service", state.service());
+        tree.put("services", Json.texts(state.services()));
         tree.put("node", state.node());
         tree.put("address", state.address());
         var pagesPort = details.getOrDefault(Sighting.PAGES_PORT, "");

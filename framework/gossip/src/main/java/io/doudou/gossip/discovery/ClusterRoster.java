@@ -4,24 +4,24 @@ import io.doudou.figure.Figure;
 import io.doudou.gossip.Cluster;
 import io.doudou.gossip.Member;
 import io.doudou.registry.Roster;
+import io.doudou.registry.Service;
 import io.doudou.registry.Sighting;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** The registry view of the cluster: its members and metrics, as operators see them. */
 final class ClusterRoster implements Roster {
 
     private final Cluster cluster;
-    private final Function<String, Optional<String>> addresses;
+    private final Function<String, List<Service>> services;
 
     /**
-     * @param addresses where callers reach the services of a member, by its name
+     * @param services the services of a member, by its name
      */
-    ClusterRoster(Cluster cluster, Function<String, Optional<String>> addresses) {
+    ClusterRoster(Cluster cluster, Function<String, List<Service>> services) {
         this.cluster = cluster;
-        this.addresses = addresses;
+        this.services = services;
     }
 
     @Override
@@ -31,9 +31,8 @@ final class ClusterRoster implements Roster {
 
     private Sighting sighting(Member member) {
         var host = member.address().host().toString();
-        var seen = MemberSighting.of(member.name(), host, member.status(), member.meta());
-        var address = addresses.apply(member.name()).orElse(seen.address());
-        return new Sighting(seen.service(), seen.node(), address, seen.status(), seen.details());
+        var name = member.name();
+        return MemberSighting.of(name, host, member.status(), member.meta(), services.apply(name));
     }
 
     @Override

@@ -183,7 +183,7 @@ public final class GossipRegistry implements Registry {
 
     @Override
     public Roster roster() {
-        return new ClusterRoster(join(), this::address);
+        return new ClusterRoster(join(), this::servicesOf);
     }
 
     @Override
@@ -198,8 +198,8 @@ public final class GossipRegistry implements Registry {
         }
     }
 
-    private synchronized Optional<String> address(String member) {
-        return services.address(member);
+    private synchronized List<Service> servicesOf(String member) {
+        return services.of(member);
     }
 
     synchronized Cluster join() {

@@ -66,6 +66,11 @@ final class MemberServices {
         return List.copyOf(rivals);
     }
 
+    /** The services of a member. */
+    List<Service> of(String member) {
+        return byMember.getOrDefault(member, List.of());
+    }
+
     /** The address of a member's services; empty when it has none. */
     Optional<String> address(String member) {
         return Offer.address(byMember.getOrDefault(member, List.of()));

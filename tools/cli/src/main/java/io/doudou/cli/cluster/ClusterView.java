@@ -31,7 +31,11 @@ public record ClusterView(Seed seenBy, Instant at, Dialect dialect, List<Cluster
     /** Reads a list in the dialect of most of its entries. */
     static ClusterView of(Seed seenBy, Instant at, PushPull table) {
         var dialect = dialect(table.nodes());
-        var members = table.nodes().stream().map(state -> member(state, dialect)).toList();
+        var describe = MemberSighting.in(table, dialect);
+        var members =
+                table.nodes().stream()
+                        .map(state -> member(state, describe.apply(state), dialect))
+                        .toList();
         return new ClusterView(seenBy, at, dialect, members);
     }
 
@@ -54,9 +58,8 @@ public record ClusterView(Seed seenBy, Instant at, Dialect dialect, List<Cluster
         return texts > 0 ? Dialect.GO_DOUDOU : Dialect.MEMBERLIST;
     }
 
-    private static ClusterMember member(NodeState state, Dialect dialect) {
+    private static ClusterMember member(NodeState state, Sighting described, Dialect dialect) {
         var host = dialect.text(state.address().host());
-        var described = MemberSighting.of(state.name(), host, state.status(), state.meta());
         return new ClusterMember(
                 described, new Seed(host, state.address().port()), state.incarnation());
     }

@@ -34,6 +34,8 @@ public final class MemberJson {
         var state = member.state();
         out.beginObject();
         text(out, "service", state.service());
+        out.name("services");
+        out.list(state.services(), (to, name) -> to.value(name));
         text(out, "node", state.node());
         text(out, "address", state.address());
         text(out, "status", MemberTable.statusName(state.status()));

@@ -79,7 +79,7 @@ public final class MemberTable {
                 new ArrayList<>(
                         List.of(
                                 Integer.toString(number),
-                                state.service(),
+                                String.join(",", state.services()),
                                 state.node(),
                                 state.address(),
                                 statusName(state.status()),

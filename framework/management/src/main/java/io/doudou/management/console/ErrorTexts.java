@@ -1,0 +1,39 @@
+package io.doudou.management.console;
+
+import io.doudou.codec.tree.Json;
+
+import java.util.Set;
+
+/**
+ * Hides the messages of exceptions, which may quote users' data, from a request without a login.
+ */
+final class ErrorTexts {
+
+    private static final String HIDDEN =
+            "Shown only on this machine; set GDD_MANAGE_USER and GDD_MANAGE_PASS, or"
+                    + " GDD_MANAGE_ROLE.";
+
+    private static final Set<String> MEMBERS = Set.of("error", "failure");
+
+    private ErrorTexts() {}
+
+    /** A copy of a health report or a list of queues, with all its members. */
+    static Json hidden(Json json) {
+        if (json instanceof Json.Elements(var elements)) {
+            return new Json.Elements(elements.stream().map(ErrorTexts::hidden).toList());
+        }
+        if (!(json instanceof Json.Members)) {
+            return json;
+        }
+        var copy = Json.object();
+        json.members()
+                .forEach(
+                        (name, value) ->
+                                copy.put(
+                                        name,
+                                        MEMBERS.contains(name)
+                                                ? new Json.Text(HIDDEN)
+                                                : hidden(value)));
+        return copy;
+    }
+}

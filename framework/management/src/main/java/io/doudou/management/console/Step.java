@@ -1,0 +1,133 @@
+package io.doudou.management.console;
+
+import io.doudou.codec.tree.Json;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** A span at its place in the waterfall of a trace. Not thread-safe. */
+final class Step {
+
+    private static final int ATTRIBUTES_MAX = 32;
+
+    final String node;
+    final Json span;
+    final String id;
+    final long duration;
+    final List<Step> children = new ArrayList<>();
+
+    /** By the clock of its node. */
+    final long recordedStart;
+
+    /** What is added to the times of its node, whose clock may differ from its caller's. */
+    long skew;
+
+    int depth;
+
+    /** Whether it and all steps above it have failed. */
+    boolean failedToTheTop;
+
+    Step(String node, Json span) {
+        this.node = node;
+        this.span = span;
+        this.id = Untrusted.name(span, "spanId");
+        this.duration = Untrusted.count(span, "durationMicros");
+        this.recordedStart = Untrusted.number(span, "startMicros");
+        this.failedToTheTop = failed();
+    }
+
+    String text(String member) {
+        return Untrusted.name(span, member);
+    }
+
+    boolean is(String kind) {
+        return span.at("kind").text().equals(kind);
+    }
+
+    boolean failed() {
+        return span.at("failed").isTrue();
+    }
+
+    long start() {
+        return recordedStart + skew;
+    }
+
+    long end() {
+        return start() + duration;
+    }
+
+    /** Places it below its parent. A request that lies outside its call is moved to the middle. */
+    void placeBelow(Step parent) {
+        parent.children.add(this);
+        depth = parent.depth + 1;
+        failedToTheTop = failed() && parent.failedToTheTop;
+        skew = parent.skew;
+        if (node.equals(parent.node)) {
+            return;
+        }
+        skew = 0;
+        var isAnswered = is("server") && parent.span.has("status") && duration <= parent.duration;
+        if (isAnswered && (start() < parent.start() || end() > parent.end())) {
+            skew = parent.start() + (parent.duration - duration) / 2 - recordedStart;
+        } else if (start() < parent.start()) {
+            skew = parent.start() - recordedStart;
+        }
+    }
+
+    /** The time in which none of its children ran. */
+    long ownMicros() {
+        long own = duration;
+        long covered = start();
+        for (var child : children.stream().sorted(Comparator.comparingLong(Step::start)).toList()) {
+            long end = Math.min(child.end(), end());
+            own -= Math.max(0, end - Math.max(covered, child.start()));
+            covered = Math.max(covered, end);
+        }
+        return own;
+    }
+
+    /** What it did, in a few words. */
+    String title() {
+        var route = text("route");
+        var what = route.isEmpty() || !is("server") ? text("name") : route;
+        return text("service")
+                + ": "
+                + (is("client") ? "the call " + what + " to " + Edges.name(text("target")) : what);
+    }
+
+    Json.Members json(long traceStart) {
+        var json =
+                Untrusted.copy(
+                        span,
+                        "spanId",
+                        "parentId",
+                        "service",
+                        "kind",
+                        "name",
+                        "route",
+                        "target",
+                        "status",
+                        "faultCode",
+                        "error",
+                        "stackTrace");
+        json.put("node", node).put("depth", depth).put("failed", failed());
+        json.put("start", Figures.millis(start() - traceStart));
+        json.put("duration", Figures.millis(duration)).put("self", Figures.millis(ownMicros()));
+        var attributes = span.at("attributes");
+        var names = attributes.members().keySet().stream().filter(name -> !name.equals("sql"));
+        json.putIfNotEmpty("statement", Untrusted.text(attributes, "sql"));
+        json.put(
+                "attributes",
+                Untrusted.copy(attributes, names.limit(ATTRIBUTES_MAX).toArray(String[]::new)));
+        var logs = new ArrayList<Json>();
+        for (var line : Untrusted.list(span, "logs")) {
+            long time = Untrusted.number(line, "timeMicros");
+            logs.add(
+                    Untrusted.copy(line, "level", "logger", "message")
+                            .put("time", Figures.time(time))
+                            .put("at", Figures.millis(time + skew - traceStart)));
+        }
+        return json.put("logs", logs);
+    }
+}

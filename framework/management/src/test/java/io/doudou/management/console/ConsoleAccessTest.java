@@ -1,0 +1,169 @@
+package io.doudou.management.console;
+
+import static io.doudou.management.console.Nodes.LOGIN;
+import static io.doudou.management.console.Nodes.PASSWORD;
+import static io.doudou.management.console.Nodes.id;
+import static io.doudou.management.console.Nodes.send;
+import static io.doudou.management.console.Nodes.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.app.Application;
+import io.doudou.codec.tree.Json;
+import io.doudou.health.Check;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Which requests get users' data and may change something, on the new pages and the old ones. */
+@Timeout(300)
+class ConsoleAccessTest {
+
+    private static final Nodes NODES = new Nodes();
+
+    private static final List<String> PRIVATE =
+            List.of(
+                    "GET /go-doudou/api/traces",
+                    "GET /go-doudou/api/trace?id=1",
+                    "GET /go-doudou/api/dead-letters?node=a&queue=b",
+                    "GET /go-doudou/api/dead-letters/progress?node=a&queue=b",
+                    "PUT /go-doudou/api/dead-letters/replay?node=a&queue=b&all=true",
+                    "PUT /go-doudou/api/log-level?service=shop&logger=access.test&level=",
+                    "PUT /go-doudou/log-level?logger=access.test&level=",
+                    "GET /go-doudou/dead-letters?queue=b",
+                    "DELETE /go-doudou/dead-letters?queue=b&all=true",
+                    "DELETE /go-doudou/queues?queue=b");
+
+    private static Application open;
+    private static Application closed;
+
+    @BeforeAll
+    static void start() {
+        open = NODES.alone("GDD_CORS_ORIGINS=*", "GDD_HTTP_TRUSTED_PROXIES=127.0.0.1");
+        open.serve(service("shop")).check(Check.ping("db", ConsoleAccessTest::fail)).start();
+        closed = NODES.alone(PASSWORD).serve(service("shop")).start();
+    }
+
+    private static void fail() {
+        throw new IllegalStateException("no row of ada@example.com");
+    }
+
+    @AfterAll
+    static void stop() {
+        NODES.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Host: localhost:6060",
+                "Host: [::1]:6060",
+                "Host: 127.0.0.1",
+                "Sec-Fetch-Site: same-origin",
+                "Sec-Fetch-Site: none"
+            })
+    void withoutALoginThisMachineGetsEverything(String header) throws Exception {
+        for (var line : PRIVATE) {
+            assertThat(send(open, line, header).status()).as(line).isIn(200, 404);
+        }
+        for (var page : List.of("/health", "/go-doudou/api/service?name=shop")) {
+            assertThat(send(open, "GET " + page, header).json().compact()).contains("ada@");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "X-Forwarded-For: 203.0.113.9",
+                "X-Forwarded-For: 127.0.0.1",
+                "X-Forwarded-Host: localhost",
+                "X-Forwarded-Proto: https",
+                "X-Real-IP: 127.0.0.1",
+                "Forwarded: for=203.0.113.9",
+                "Via: 1.1 proxy",
+                "CF-Connecting-IP: 203.0.113.9",
+                "Host: rebound.example:6060",
+                "Host: localhost.rebound.example",
+                "Host: 127.0.0.1.rebound.example"
+            })
+    void aProxyOrAnotherNameIsNotThisMachine(String header) throws Exception {
+        for (var line : PRIVATE) {
+            var refusal = send(open, line, header);
+            assertThat(refusal.status()).as(line).isEqualTo(403);
+            assertThat(refusal.json().at("detail").text()).contains("GDD_MANAGE_PASS");
+        }
+        for (var page : List.of("/health", "/go-doudou/api/service?name=shop")) {
+            assertThat(send(open, "GET " + page, header).json().compact())
+                    .contains("\"error\":")
+                    .doesNotContain("ada@");
+        }
+        assertThat(send(open, "GET /go-doudou/api/map", header).json().has("restricted")).isTrue();
+        assertThat(askAsPeer("TRACES", header).at("refused").text()).isEqualTo("NOT_LOCAL");
+        assertThat(askAsPeer("SERVICE", header).compact())
+                .contains("\"error\":")
+                .doesNotContain("ada@");
+    }
+
+    private static Json askAsPeer(String kind, String header) throws IOException {
+        var body =
+                "{\"plain\":{\"kind\":\"%s\",\"trusted\":true,\"arguments\":{\"service\":\"shop\"}}}";
+        var headers = List.of(header, "Content-Type: application/json");
+        return send(open, "POST /go-doudou/peer", body.formatted(kind).getBytes(UTF_8), headers)
+                .json();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Origin: https://other.example",
+                "Origin: http://localhost:1",
+                "Origin: null",
+                "Sec-Fetch-Site: cross-site",
+                "Sec-Fetch-Site: same-site"
+            })
+    void pagesOfOtherOriginsAreRefusedEvenWithTheLogin(String header) throws Exception {
+        for (var node : List.of(open, closed)) {
+            for (var line :
+                    Stream.concat(PRIVATE.stream(), Stream.of("GET /go-doudou/api/map")).toList()) {
+                assertThat(send(node, line, header, LOGIN).json().at("code").text())
+                        .as(line)
+                        .isEqualTo("console.cross-site");
+            }
+        }
+        assertThat(askAsPeer("TRACES", header).at("code").text()).isEqualTo("console.cross-site");
+    }
+
+    @Test
+    void aLoginWorksBehindAProxyThatChangesTheHost() throws Exception {
+        var response =
+                send(
+                        closed,
+                        "PUT /go-doudou/api/log-level?service=shop&logger=access.test&level=",
+                        LOGIN,
+                        "X-Forwarded-For: 203.0.113.9",
+                        "Origin: https://console.example",
+                        "Sec-Fetch-Site: same-origin");
+        assertThat(response.json().at("changed")).hasToString("[" + id(closed) + "]");
+    }
+
+    @Test
+    void aKeyMustBeLongAndNeedsALogin() {
+        try (var nodes = new Nodes()) {
+            assertThatThrownBy(nodes.alone("GDD_MANAGE_KEY=0123456789abcdef")::start)
+                    .hasMessageContaining("have no login");
+            assertThatThrownBy(nodes.alone("GDD_MANAGE_KEY=short", "GDD_MANAGE_PASS=a")::start)
+                    .hasMessageContaining("at least 16");
+        }
+    }
+}
