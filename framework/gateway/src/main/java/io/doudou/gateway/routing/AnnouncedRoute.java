@@ -31,8 +31,10 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
     }
 
     private static boolean hasWebSocket(Member member, String service) {
-        var part = member.description().services().get(service);
-        return part != null && part.hasWebSocket();
+        return member.description()
+                .part(service)
+                .filter(Description.Part::hasWebSocket)
+                .isPresent();
     }
 
     /** Whether an upgrade is for this route; it may be while the service has no nodes. */

@@ -74,7 +74,7 @@ final class Claims {
     }
 
     private void add(Map<Claim.Key, Claim> all, String service, Member member) {
-        var part = member.description().services().get(service);
+        var part = member.description().part(service).orElse(null);
         if (part == null) {
             return;
         }

@@ -5,6 +5,7 @@ import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
 import io.doudou.http.Access;
 import io.doudou.http.dispatch.PathTree;
+import io.doudou.registry.Registry;
 
 import java.util.HashMap;
 import java.util.List;
@@ -56,8 +57,24 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
         var all = json.at("services").elements();
         require(all.size() <= SERVICES_MAX, "it has more than " + SERVICES_MAX + " services");
         var services = new HashMap<String, Part>();
-        all.forEach(service -> services.put(text(service, "name"), part(service)));
+        all.forEach(service -> services.put(text(service, "name"), parsePart(service)));
         return new Description(Long.parseLong(started), Map.copyOf(services));
+    }
+
+    /**
+     * The part about a service. Registries may spell its name differently: Eureka ignores case, and
+     * Kubernetes allows no dots.
+     */
+    Optional<Part> part(String service) {
+        var exact = services.get(service);
+        if (exact != null || services.isEmpty()) {
+            return Optional.ofNullable(exact);
+        }
+        var key = Registry.addressKey(service);
+        return services.keySet().stream()
+                .filter(name -> Registry.addressKey(name).equals(key))
+                .min(String::compareTo)
+                .map(services::get);
     }
 
     /** Returns a copy that shares equal parts with another description, to save memory. */
@@ -71,7 +88,7 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
         return new Description(startedMillis, Map.copyOf(shared));
     }
 
-    private static Part part(Json service) {
+    private static Part parsePart(Json service) {
         var root = path(service, "root");
         var routes = service.at("routes").elements();
         require(routes.size() <= ROUTES_MAX, "a service has more than " + ROUTES_MAX + " routes");

@@ -16,22 +16,26 @@ import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Fetches descriptions from nodes, with the TLS settings of all clients. Thread-safe. */
 final class DescriptionClient implements DescriptionSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int CONNECTIONS_MAX = 4;
 
     private final ClientLimits limits;
     private final Dialer dialer;
     private final Ticker ticker;
+    private final Map<String, NodeConnections> nodes = new ConcurrentHashMap<>();
 
     DescriptionClient(Settings settings, Engine engine, Ticker ticker) {
         var usual = Clients.limits(settings);
         this.limits =
                 new ClientLimits(
-                        1,
+                        CONNECTIONS_MAX,
                         usual.connectTimeout(),
                         TIMEOUT,
                         usual.idleTimeout(),
@@ -43,15 +47,21 @@ final class DescriptionClient implements DescriptionSource {
 
     @Override
     public Description fetch(String address, Description known) {
-        var connections =
-                new NodeConnections(dialer, "the node", NodeAddress.parse(address), limits, ticker);
-        try {
-            var end = ticker.nanos() + TIMEOUT.toNanos();
-            var limit =
-                    new TimeLimit(end, false, "no response within " + TIMEOUT.toSeconds() + "s");
-            return read(connections.send(request(known), limit, NodeResponse.Shape.WHOLE), known);
-        } finally {
-            connections.close();
+        var end = ticker.nanos() + TIMEOUT.toNanos();
+        var limit = new TimeLimit(end, false, "no response within " + TIMEOUT.toSeconds() + "s");
+        var node = nodes.computeIfAbsent(address, this::connect);
+        return read(node.send(request(known), limit, NodeResponse.Shape.WHOLE), known);
+    }
+
+    private NodeConnections connect(String address) {
+        return new NodeConnections(dialer, "the node", NodeAddress.parse(address), limits, ticker);
+    }
+
+    @Override
+    public void disconnect(String address) {
+        var node = nodes.remove(address);
+        if (node != null) {
+            node.close();
         }
     }
 
@@ -89,6 +99,7 @@ final class DescriptionClient implements DescriptionSource {
 
     @Override
     public void close() {
+        nodes.keySet().forEach(this::disconnect);
         dialer.close();
     }
 }

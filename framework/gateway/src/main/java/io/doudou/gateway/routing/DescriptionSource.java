@@ -13,6 +13,9 @@ interface DescriptionSource extends AutoCloseable {
      */
     Description fetch(String address, Description known);
 
+    /** Closes the connection to an address, which later calls open again. */
+    default void disconnect(String address) {}
+
     @Override
     default void close() {}
 }

@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Fetches and keeps the description of each process, in the background. A process with a stamp in
- * the registry is asked until it has responded once; one without is asked again and again.
- */
+/** Fetches and keeps the description of each process, in the background. */
 final class Descriptions {
 
     private static final Logger LOG = System.getLogger(GatewayRoutes.class.getName());
@@ -26,7 +23,7 @@ final class Descriptions {
     private static final Duration RETRY_MIN = Duration.ofMillis(100);
     private static final Duration RETRY_MAX = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final Duration POLL_MAX = Duration.ofMinutes(1);
+    private static final Duration UNKNOWN_RETRY_MAX = Duration.ofMinutes(5);
 
     /** A node that has just registered or is about to leave may well refuse a connection. */
     private static final int FAILURES_TO_WARN = 4;
@@ -39,11 +36,14 @@ final class Descriptions {
 
     /** When a process is asked. */
     enum Asking {
-        /** The registry says that it has a description. */
+        /** The registry says that it has a description; it is asked until it has given one. */
         ONCE,
         /** The operator has named its service, and it may be replaced at the same address. */
         OFTEN,
-        /** It may be anything, such as a database, and is asked less and less often. */
+        /**
+         * It may be anything, such as a database, and is asked less and less often until it
+         * responds.
+         */
         SELDOM
     }
 
@@ -104,6 +104,7 @@ final class Descriptions {
         Fetch(Process process) {
             this.process = process;
             this.worker = workers.create("gateway-descriptions", this::run);
+            worker.atEnd(() -> source.disconnect(process.address()));
         }
 
         private void run() throws InterruptedException {
@@ -118,7 +119,7 @@ final class Descriptions {
                     changed.run();
                 }
             }
-            if (process.asking() == Asking.ONCE && known != null) {
+            if (process.asking() != Asking.OFTEN && known != null) {
                 worker.close();
             } else {
                 ticker.sleep(nextPause());
@@ -161,7 +162,7 @@ final class Descriptions {
                     switch (process.asking()) {
                         case ONCE -> RETRY_MAX;
                         case OFTEN -> POLL;
-                        case SELDOM -> POLL_MAX;
+                        case SELDOM -> UNKNOWN_RETRY_MAX;
                     };
             pause = now.multipliedBy(2).compareTo(max) < 0 ? now.multipliedBy(2) : max;
             return now;

@@ -115,11 +115,13 @@ final class Members {
         if (!settings.mayAnnounce(name)) {
             return new Listed(member, Optional.empty());
         }
+        // A pod that becomes ready is asked at once, however often it has refused before.
+        var unstamped = node.id() + " " + member.isSuspect();
         return new Listed(
                 member,
                 stamp != null
                         ? Optional.of(new Process(address, stamp, Asking.ONCE))
-                        : settings.asking(name).map(how -> new Process(address, node.id(), how)));
+                        : settings.asking(name).map(how -> new Process(address, unstamped, how)));
     }
 
     private Group group(String name, List<Listed> nodes, long nowNanos) {

@@ -40,7 +40,7 @@ final class PublicServices {
                 claims.stream()
                         .flatMap(claim -> claim.members().stream().map(Member::description))
                         .max(Comparator.comparingLong(Description::startedMillis))
-                        .map(newest -> newest.services().get(name))
+                        .flatMap(newest -> newest.part(name))
                         .map(Description.Part::json)
                         .orElse(earlier == null ? Json.object() : earlier.description());
         var routes = routes(claims);
