@@ -51,6 +51,7 @@
     <module>protocols/gomicro</module>
     <module>protocols/websocket</module>
     <module>protocols/bson</module>
+    <module>protocols/mcp</module>
 
     <module>plugins/nats</module>
     <module>plugins/redis</module>
@@ -246,6 +247,11 @@
       <dependency>
         <groupId>io.doudou</groupId>
         <artifactId>doudou-websocket</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
+        <artifactId>doudou-mcp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -28,5 +28,6 @@
     <module>chat</module>
     <module>construction</module>
     <module>recipes</module>
+    <module>agent</module>
   </modules>
 </project>

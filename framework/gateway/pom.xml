@@ -41,6 +41,11 @@
       <groupId>io.doudou</groupId>
       <artifactId>doudou-management</artifactId>
     </dependency>
+    <!-- The public tools of all services. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-mcp</artifactId>
+    </dependency>
     <!-- Tokens and browser sessions. -->
     <dependency>
       <groupId>io.doudou</groupId>
@@ -116,6 +121,13 @@
         <dependency>
           <groupId>io.doudou</groupId>
           <artifactId>doudou-websocket</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.doudou</groupId>
+          <artifactId>doudou-mcp</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

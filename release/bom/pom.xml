@@ -127,6 +127,11 @@
       </dependency>
       <dependency>
         <groupId>io.doudou</groupId>
+        <artifactId>doudou-mcp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
         <artifactId>doudou-bson</artifactId>
         <version>${project.version}</version>
       </dependency>

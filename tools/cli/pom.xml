@@ -44,6 +44,11 @@
       <groupId>io.doudou</groupId>
       <artifactId>doudou-http</artifactId>
     </dependency>
+    <!-- The console as tools for coding agents. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-mcp</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-management</artifactId>

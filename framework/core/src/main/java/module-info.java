@@ -21,6 +21,7 @@ module io.doudou.core {
             io.doudou.http.api,
             io.doudou.http.server,
             io.doudou.management,
+            io.doudou.mcp,
             io.doudou.openapi,
             io.doudou.testkit;
     exports io.doudou.fault;

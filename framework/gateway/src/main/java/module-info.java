@@ -8,6 +8,7 @@ module io.doudou.gateway {
     requires io.doudou.http.server;
     requires io.doudou.http.syntax;
     requires io.doudou.management;
+    requires io.doudou.mcp;
     requires io.doudou.security;
     requires io.netty.buffer;
     requires io.netty.codec;

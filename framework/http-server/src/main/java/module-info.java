@@ -4,13 +4,17 @@ module io.doudou.http.server {
     exports io.doudou.http.dispatch to
             io.doudou.app,
             io.doudou.gateway,
-            io.doudou.http.broker;
+            io.doudou.http.broker,
+            io.doudou.mcp;
+    exports io.doudou.http.filter to
+            io.doudou.mcp;
     exports io.doudou.http.overload to
             io.doudou.app,
             io.doudou.http.broker;
     exports io.doudou.http.protocol to
             io.doudou.app,
-            io.doudou.gateway;
+            io.doudou.gateway,
+            io.doudou.mcp;
     exports io.doudou.http.server to
             io.doudou.app,
             io.doudou.gateway;

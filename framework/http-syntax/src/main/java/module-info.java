@@ -8,7 +8,8 @@ module io.doudou.http.syntax {
             io.doudou.gateway,
             io.doudou.http.api,
             io.doudou.http.client,
-            io.doudou.http.server;
+            io.doudou.http.server,
+            io.doudou.mcp;
     exports io.doudou.http.memory to
             io.doudou.gateway,
             io.doudou.http.client,
@@ -20,6 +21,7 @@ module io.doudou.http.syntax {
             io.doudou.http.broker,
             io.doudou.http.client,
             io.doudou.http.server,
+            io.doudou.mcp,
             io.doudou.security;
     exports io.doudou.http.wire to
             io.doudou.app,

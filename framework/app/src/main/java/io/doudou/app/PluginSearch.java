@@ -32,6 +32,7 @@ record PluginSearch(List<Plugin> found, boolean isIncomplete) {
                     "io.doudou.grpc.GrpcPlugin",
                     "io.doudou.kafka.KafkaBrokerPlugin",
                     "io.doudou.kubernetes.KubernetesPlugin",
+                    "io.doudou.mcp.McpPlugin",
                     "io.doudou.mdns.MdnsPlugin",
                     "io.doudou.mqtt.MqttBrokerPlugin",
                     "io.doudou.nats.NatsBrokerPlugin",

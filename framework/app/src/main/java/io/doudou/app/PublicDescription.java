@@ -9,6 +9,7 @@ import io.doudou.http.Access;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.dispatch.PublicDocument;
+import io.doudou.http.dispatch.ToolDocument;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,12 +21,17 @@ import java.util.List;
  * other routes.
  *
  * @param services under their registered names, with the access rules that they declare
+ * @param enforced the same services with the default access rule
  * @param root the path in front of all routes
  * @param protocols those that the port accepts besides HTTP
  * @param startedMillis the start of the application; of two claims to a route, the older one wins
  */
 record PublicDescription(
-        List<Routes> services, String root, List<String> protocols, long startedMillis) {
+        List<Routes> services,
+        List<Routes> enforced,
+        String root,
+        List<String> protocols,
+        long startedMillis) {
 
     byte[] json() throws IOException, MalformedJsonException {
         var byName = new LinkedHashMap<String, List<Routes>>();
@@ -58,8 +64,16 @@ record PublicDescription(
                 .put("root", root)
                 .put("protocols", Json.texts(protocols))
                 .put("routes", routes)
+                .putIfNotEmpty("tools", tools(interfaces.getFirst().service()))
                 .put("documents", documents(interfaces, ".openapi.json"))
                 .put("documents31", documents(interfaces, ".openapi31.json"));
+    }
+
+    private List<Json> tools(String service) {
+        return enforced.stream()
+                .filter(routes -> routes.service().equals(service))
+                .flatMap(routes -> ToolDocument.ofPublic(routes).stream())
+                .toList();
     }
 
     private Json route(Route route, Routes owner) {

@@ -132,6 +132,7 @@ record ServerSetup(
         var description =
                 new PublicDescription(
                         named(declared),
+                        named(services),
                         dispatcher.root(),
                         List.copyOf(protocols.enabled()),
                         ticker.now().toEpochMilli());

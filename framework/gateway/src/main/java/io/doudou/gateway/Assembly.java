@@ -3,6 +3,7 @@ package io.doudou.gateway;
 import io.doudou.app.gateway.GatewayHook;
 import io.doudou.codec.tree.Json;
 import io.doudou.gateway.forward.Forwarder;
+import io.doudou.gateway.forward.Router;
 import io.doudou.gateway.login.LoginRelay;
 import io.doudou.gateway.login.LoginStart;
 import io.doudou.gateway.routing.GatewayRoutes;
@@ -11,6 +12,7 @@ import io.doudou.gateway.site.PublicDocument;
 import io.doudou.health.Check;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.mcp.McpOptions;
 import io.doudou.option.Settings;
 import io.doudou.security.LoginOptions;
 import io.doudou.task.WorkerStatus;
@@ -87,7 +89,11 @@ final class Assembly implements GatewayHook {
         var routes =
                 GatewayRoutes.start(settings, parts.registry(), parts.engine(), parts.ticker());
         opened = new Opened(routes, login);
-        Forwarder.open(parts, routes.nodes(), new TableRouter(routes, login, staticFolder));
+        Router router = new TableRouter(routes, login, staticFolder);
+        if (!settings.get(McpOptions.PATH).isEmpty()) {
+            router = PublicTools.before(router, parts, routes, login);
+        }
+        Forwarder.open(parts, routes.nodes(), router);
     }
 
     private static void requireFolder(Path folder) {

@@ -19,6 +19,7 @@ import io.doudou.generator.write.OpenApiDialect;
 import io.doudou.generator.write.OpenApiWriter;
 import io.doudou.generator.write.SourceText;
 import io.doudou.generator.write.TableDocument;
+import io.doudou.generator.write.ToolsWriter;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -321,6 +322,9 @@ public final class DoudouProcessor extends AbstractProcessor {
             writeDocument(type, dialect.suffix(), OpenApiWriter.write(service, dialect, examples));
         }
         writeDocument(type, EndpointsWriter.SUFFIX, EndpointsWriter.write(service));
+        if (ToolsWriter.hasTools(service)) {
+            writeDocument(type, ToolsWriter.SUFFIX, ToolsWriter.write(service));
+        }
     }
 
     /** Writes a resource that is named after the type, into its package. */

@@ -19,7 +19,7 @@ record OptionGroup(String title, Pattern keys) {
                     group("Start and stop", "GDD_(ENV|BANNER.*|GRACE_TIMEOUT|STOP_DELAY)"),
                     group(
                             "Addresses, protocols and TLS",
-                            "GDD_(ROUTE_ROOT_PATH|PROTOCOLS|GRPC_.*|WEBSOCKET_.*|HTTP_(ADVERTISE|TLS_.*|TRUSTED_PROXIES))"
+                            "GDD_(ROUTE_ROOT_PATH|PROTOCOLS|GRPC_.*|MCP_.*|WEBSOCKET_.*|HTTP_(ADVERTISE|TLS_.*|TRUSTED_PROXIES))"
                                 + "|MICRO_SERVER_ADDRESS"),
                     group(
                             "Registering and transports",

@@ -61,7 +61,15 @@ record ProjectModule(
 
     static final ProjectModule CLI =
             onCore("cli")
-                    .on("app", "data", "gateway", "generator", "gossip", "http-api", "openapi")
+                    .on(
+                            "app",
+                            "data",
+                            "gateway",
+                            "generator",
+                            "gossip",
+                            "http-api",
+                            "mcp",
+                            "openapi")
                     .with("com.sun.source", "picocli", "io.methvin", "org.snakeyaml");
 
     /** All modules that users have on the class path of a service, a test or a build. */
@@ -139,6 +147,7 @@ record ProjectModule(
                                     "http-server",
                                     "http-syntax",
                                     "management",
+                                    "mcp",
                                     "security")
                             .with(NETTY, JACKSON),
                     onCore("telemetry")
@@ -156,6 +165,7 @@ record ProjectModule(
                     onCore("grpc").on("protobuf"),
                     onCore("gomicro").on("protobuf"),
                     onCore("websocket").with(NETTY),
+                    onCore("mcp").on("http-api", "http-server", "http-syntax"),
                     onCore("bson").with("org.bson", JACKSON),
                     onCore("consul"),
                     onCore("dns").with("org.xbill.DNS"),

@@ -88,6 +88,10 @@ public final class Admission {
                 .collect(Collectors.toSet());
     }
 
+    boolean hasLogin() {
+        return !authenticators.isEmpty();
+    }
+
     /** Whether callers are checked at all, because there are logins or rate limits. */
     public boolean isEnabled() {
         return !authenticators.isEmpty() || !limits.isNone();

@@ -456,6 +456,11 @@ public final class Dispatcher {
         }
     }
 
+    /** Whether callers have a way to log in. */
+    public boolean hasLogin() {
+        return filters.hasLogin();
+    }
+
     public String root() {
         return root;
     }

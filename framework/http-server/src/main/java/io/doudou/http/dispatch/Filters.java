@@ -83,6 +83,10 @@ public final class Filters {
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }
 
+    boolean hasLogin() {
+        return around.admission().hasLogin();
+    }
+
     private FaultResponses faults(Route route) {
         return faults.withErrorForm(around.errors().of(route))
                 .withInvalidStatus(route.invalidStatus());

@@ -32,9 +32,12 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
-        return trusted.contains(request.remoteAddress())
-                ? next.handle(originalRequest(request))
-                : next.handle(request);
+        return next.handle(restored(request));
+    }
+
+    /** The request as the client sent it; unchanged unless it came from a trusted proxy. */
+    public Request restored(Request request) {
+        return trusted.contains(request.remoteAddress()) ? originalRequest(request) : request;
     }
 
     /** The request as the client sent it to the first of our proxies. */

@@ -44,6 +44,7 @@ public final class ServedRoutes implements Served {
 
     private final Request.Protocol protocol;
     private final Dispatcher dispatcher;
+    private final List<Routes> services;
     private final Codecs codecs;
     private final Settings settings;
     private final int messageBytesMax;
@@ -69,6 +70,7 @@ public final class ServedRoutes implements Served {
             BooleanSupplier isReady) {
         this.protocol = protocol(protocol);
         this.dispatcher = dispatcher;
+        this.services = List.copyOf(services);
         this.codecs = codecs;
         this.settings = settings;
         this.messageBytesMax = settings.get(HttpOptions.BODY_BYTES_MAX).intValue();
@@ -100,6 +102,15 @@ public final class ServedRoutes implements Served {
                     new RouteProcedure(
                             name, service.service(), protocol, endpoint, service.shapes(), null));
         }
+    }
+
+    /** The services, for a protocol that calls their routes rather than their procedures. */
+    public List<Routes> services() {
+        return services;
+    }
+
+    public Dispatcher dispatcher() {
+        return dispatcher;
     }
 
     @Override

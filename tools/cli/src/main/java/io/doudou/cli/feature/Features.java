@@ -172,6 +172,10 @@ public final class Features {
                     Feature.of("caffeine cache", "a cache in memory", "cache.md")
                             .needs(Library.of("com.github.ben-manes.caffeine:caffeine"))
                             .brings("com.github.benmanes.caffeine"),
+                    Feature.of("mcp", "methods as tools for AI agents", "mcp.md")
+                            .needs(module("mcp").in(RUNTIME))
+                            .sets("GDD_MCP_PATH=/mcp")
+                            .then("Mark methods of the interface with @Tool."),
                     Feature.of("bson", "messages in BSON", "codecs.md")
                             .needs(module("bson").in(RUNTIME)),
                     Feature.of(

@@ -43,7 +43,7 @@ public final class Build {
                     "excludes");
 
     private static final List<String> DOCUMENTS =
-            List.of(".openapi.json", ".openapi31.json", ".endpoints.json");
+            List.of(".openapi.json", ".openapi31.json", ".endpoints.json", ".tools.json");
 
     private final Project project;
     private final Map<Module, Libraries> libraries;

@@ -30,6 +30,7 @@ public final class Checks {
                         StatusRules.of(service),
                         RemoteRules.of(service),
                         ChangeRules.of(service),
+                        ToolRules.of(service),
                         NameRules.of(service))
                 .flatMap(List::stream)
                 .toList();

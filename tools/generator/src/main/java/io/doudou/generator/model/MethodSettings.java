@@ -16,6 +16,7 @@ import java.util.List;
  * @param invalidStatus the response status for invalid requests
  * @param remote the settings for calling a third party
  * @param isPublic whether the gateway routes it
+ * @param tool the name under which agents call it; empty if it is no tool
  */
 public record MethodSettings(
         String mediaType,
@@ -28,7 +29,8 @@ public record MethodSettings(
         String server,
         int invalidStatus,
         RemoteSettings remote,
-        boolean isPublic) {
+        boolean isPublic,
+        String tool) {
 
     /** The default response status for invalid requests. */
     public static final int DEFAULT_INVALID_STATUS = 400;
@@ -46,7 +48,8 @@ public record MethodSettings(
                     "",
                     DEFAULT_INVALID_STATUS,
                     RemoteSettings.NONE,
-                    false);
+                    false,
+                    "");
 
     public MethodSettings {
         tags = List.copyOf(tags);

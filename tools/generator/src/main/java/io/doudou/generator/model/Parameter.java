@@ -39,6 +39,11 @@ public record Parameter(
                 name, Place.BODY, name, true, use, Wire.NONE, "", List.of(), Hints.NONE, origin);
     }
 
+    /** Whether a model chooses its value. Headers and cookies come from the agent's request. */
+    public boolean isToolArgument() {
+        return place != Place.HEADER && place != Place.COOKIE;
+    }
+
     /** This parameter, or the leaves of its components. */
     public Stream<Parameter> leaves() {
         return components.isEmpty()

@@ -129,7 +129,15 @@ final class MethodReader {
                 annotations.text(method, SERVER).orElse(""),
                 invalidStatus(method, service),
                 RemoteSettingsReader.read(annotations, method),
-                PublicMethods.isPublic(annotations, method, service));
+                PublicMethods.isPublic(annotations, method, service),
+                toolName(method));
+    }
+
+    private String toolName(ExecutableElement method) {
+        return context.annotations()
+                .text(method, PACKAGE + "Tool")
+                .map(name -> name.isEmpty() ? method.getSimpleName().toString() : name)
+                .orElse("");
     }
 
     private Optional<String> since(Element element) {

@@ -1,0 +1,61 @@
+package io.doudou.mcp;
+
+import io.doudou.codec.tree.Json;
+import io.doudou.http.Access;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.http.dispatch.Dispatcher;
+import io.doudou.http.dispatch.ToolDocument;
+import io.doudou.http.protocol.ServedRoutes;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the tools among the routes of an application. */
+final class ServiceTools {
+
+    private ServiceTools() {}
+
+    /**
+     * Creates the endpoint for them.
+     *
+     * @throws IllegalArgumentException when two tools have one name
+     */
+    static McpServer server(ServedRoutes application) {
+        var dispatcher = application.dispatcher();
+        var tools = new TreeMap<String, OfferedTool>();
+        for (var routes : application.services()) {
+            var owner = routes.contract().getSimpleName();
+            ToolDocument.of(routes)
+                    .forEach((entry, route) -> add(tool(entry, route, dispatcher), owner, tools));
+        }
+        var names = application.services().stream().map(Routes::service).distinct();
+        var name = names.collect(Collectors.joining(", "));
+        var all = new TreeMap<>(tools);
+        if (application.settings().get(McpOptions.CONSOLE)) {
+            new ConsoleTools(dispatcher).all().forEach(tool -> add(tool, "the console", all));
+        }
+        return new McpServer(
+                name.isEmpty() ? "doudou" : name,
+                application.settings(),
+                dispatcher,
+                request -> ConsoleTools.isLocal(request) ? all : tools);
+    }
+
+    private static void add(OfferedTool tool, String owner, Map<String, OfferedTool> tools) {
+        if (tools.putIfAbsent(tool.entry().name(), tool) != null) {
+            throw new IllegalArgumentException(
+                    "the tool %s of %s has the name of another tool: rename one, with @Tool(\"...\")"
+                            .formatted(tool.entry().name(), owner));
+        }
+    }
+
+    private static OfferedTool tool(Json entry, Route route, Dispatcher dispatcher) {
+        var access = route.access().orElse(Access.ANYONE);
+        return new OfferedTool(
+                new ToolEntry(entry),
+                access::allows,
+                request -> request.send(dispatcher, route.path()));
+    }
+}

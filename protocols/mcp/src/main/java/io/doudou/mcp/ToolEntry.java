@@ -1,0 +1,53 @@
+package io.doudou.mcp;
+
+import io.doudou.codec.tree.Json;
+
+/** One tool as the generator describes it. Never changed, and so thread-safe. */
+public record ToolEntry(Json json) {
+
+    public String name() {
+        return definition().at("name").text();
+    }
+
+    /** The HTTP method of its route. */
+    public String method() {
+        return json.at("method").text();
+    }
+
+    /** The path of its route, with variables in braces. */
+    public String path() {
+        return json.at("path").text();
+    }
+
+    /** Returns a copy under another name and path. */
+    public ToolEntry at(String name, String path) {
+        return new ToolEntry(
+                json.copy()
+                        .put("path", path)
+                        .put("definition", definition().copy().put("name", name)));
+    }
+
+    /** The tool as clients get it. */
+    Json definition() {
+        return json.at("definition");
+    }
+
+    /** The part of the request with that argument: path, query, form or body. */
+    String place(String argument) {
+        return json.at("places", argument).text();
+    }
+
+    /** Whether an empty string is a value of this argument; routes take it for none otherwise. */
+    boolean takesEmptyText(String argument) {
+        return json.at("texts").elements().contains(new Json.Text(argument));
+    }
+
+    /** The form of its result: nothing, text, object, value, stream, content or file. */
+    String result() {
+        return json.at("result").text();
+    }
+
+    boolean isStream() {
+        return result().equals("stream");
+    }
+}
