@@ -69,6 +69,14 @@ class LivePortTest {
     }
 
     @Test
+    void aHeldRequestOfAGatewayReachesNoPrivateRoute() throws Exception {
+        live.hold();
+        var waiting = send(request().header("Doudou-Gateway", "public").build());
+        deploy("two");
+        assertThat(waiting.join().statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void aBodyThatArrivesDuringTheChangeIsReadByTheNewCode() throws Exception {
         live.hold();
         var post = request().POST(HttpRequest.BodyPublishers.ofString("{}"));
