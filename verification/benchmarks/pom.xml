@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-redis</artifactId>
     </dependency>
     <dependency>

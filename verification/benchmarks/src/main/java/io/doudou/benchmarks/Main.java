@@ -1,6 +1,7 @@
 package io.doudou.benchmarks;
 
 import io.doudou.app.Application;
+import io.doudou.gateway.Gateway;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.List;
  *
  * <pre>{@code
  * bench http [--quick] [--only post,get,gateway,start]
+ * bench gateway [--quick] [--only requests,open]
  * bench fair [--quick]
  * bench frameworks [--quick] [--only start,requests]
  * bench overload [--quick] [--only computed,pooled,forwarded,chain,spring]
@@ -37,6 +39,8 @@ final class Main {
             case "member" -> KilledMember.serve(rest);
             case "gateway" -> gateway(rest);
             case "front" -> front(rest);
+            case "front-door" -> Gateway.on(Application.from(rest)).run();
+            case "holder" -> OpenConnections.hold(port(rest));
             case "heavy" -> heavy(rest);
             case "limited" -> limited(rest);
             case "console-flood" -> ConsoleFlood.serve(rest);
@@ -70,6 +74,7 @@ final class Main {
         var operands = operands(arguments);
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
+            case "gateway" -> GatewayBench.run(arguments);
             case "fair" -> FairBench.run(arguments);
             case "frameworks" -> FrameworksBench.run(arguments);
             case "overload" -> OverloadBench.run(arguments);
@@ -133,9 +138,9 @@ final class Main {
 
     private static void exitWithUsage() {
         System.err.println(
-                "usage: bench http|fair|frameworks|overload|console|gossip|rpc|systems [--quick],"
-                    + " bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench soak, or a"
-                    + " server: users, gateway, front, heavy, limited, feed, baseline,"
+                "usage: bench http|gateway|fair|frameworks|overload|console|gossip|rpc|systems"
+                    + " [--quick], bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench"
+                    + " soak, or a server: users, gateway, front, heavy, limited, feed, baseline,"
                     + " baseline-gateway, baseline-grpc, each with --port");
         System.exit(2);
     }

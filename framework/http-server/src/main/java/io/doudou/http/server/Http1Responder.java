@@ -95,7 +95,8 @@ final class Http1Responder implements ExchangeConnection {
             connection.takeOver(exchange.head(), taken);
             return;
         }
-        if (Upgraded.of(response) instanceof Upgraded upgraded) {
+        var upgraded = Upgraded.of(response);
+        if (upgraded != null) {
             connection.tunnel(response, upgraded);
             return;
         }

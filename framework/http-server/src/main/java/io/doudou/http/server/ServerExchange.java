@@ -283,7 +283,8 @@ final class ServerExchange implements NearDeadlines.Watched {
         if (taken != null) {
             taken.close();
         }
-        if (Upgraded.of(unsent) instanceof Upgraded upgraded) {
+        var upgraded = Upgraded.of(unsent);
+        if (upgraded != null) {
             upgraded.close();
         }
     }
