@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The last step of the demo: starts three nodes of the service as a gossip cluster, and kills one
+ * A step of the demo: starts three nodes of the service as a gossip cluster, and kills one
  * while a client calls it.
  */
 final class ClusterTour implements AutoCloseable {

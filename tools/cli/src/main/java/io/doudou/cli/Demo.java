@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  */
 @Command(
         name = "demo",
-        header = "See it work: a project, its service, a call, its pages, a cluster.",
+        header = "See it work: a project, its service, a call, a cluster, the console.",
         description = {
             "",
             "Runs the commands that it prints, in a new folder, and checks every result.",
-            "The service keeps running until Ctrl-C.",
+            "It ends in doudou run, which keeps the service and its console running until Ctrl-C.",
             "",
             "  doudou demo",
             "  doudou demo --dir hello      keep the project",
@@ -91,22 +91,35 @@ final class Demo implements Callable<Integer> {
             tour.showTable();
             tour.showPages();
             tour.cluster();
-            tour.printDeployCommands();
+            service.stop();
+        }
+        tour.printDeployCommands();
+        // A signal ends the process as soon as the hook is closed.
+        try (var _ = ShutdownHook.ofThisThread()) {
+            runSystem(new SystemTour(tour, context.in(root)), root, cleanup);
+        }
+        return 0;
+    }
+
+    private void runSystem(SystemTour system, Path root, Runnable cleanup) {
+        try {
             if (once) {
-                service.stop();
+                system.showAndStop();
                 terminal.line(terminal.green("All results were as expected."));
-                return 0;
+            } else {
+                system.showAndKeepRunning(() -> printNextSteps(root));
             }
-            printNextSteps(root);
-            return service.awaitExit(cleanup);
+        } catch (InterruptedException stopped) {
+            cleanup.run();
         }
     }
 
     private void printNextSteps(Path root) {
+        terminal.line("Open the console, or edit the sources in " + root + ".");
         terminal.line("The service runs until Ctrl-C.");
         terminal.line(
                 folder.isPresent()
-                        ? "Next: " + terminal.bold("cd " + root + " && doudou svc run -w")
+                        ? "Next: " + terminal.bold("cd " + root + " && doudou run")
                         : "Next: "
                                 + terminal.bold("doudou demo --dir hello")
                                 + " keeps the project.");

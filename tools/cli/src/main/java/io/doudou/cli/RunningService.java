@@ -79,16 +79,6 @@ final class RunningService implements AutoCloseable {
         terminal.done("stopped gracefully, status " + process.exitValue());
     }
 
-    /**
-     * Waits until the service exits or Ctrl-C stops it.
-     *
-     * @param cleanup runs only after Ctrl-C
-     * @return the exit status of the service
-     */
-    int awaitExit(Runnable cleanup) throws InterruptedException {
-        return ShutdownHook.await(process, cleanup);
-    }
-
     long pid() {
         return process.pid();
     }

@@ -233,7 +233,7 @@ final class Tour {
         return String.join("\n", lines);
     }
 
-    private static String send(List<String> arguments) throws IOException, InterruptedException {
+    static String send(List<String> arguments) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(arguments.getFirst()));
         if (arguments.size() > 1) {
             request.header("Content-Type", "application/json")

@@ -32,6 +32,7 @@ class RunFolderTest {
             import io.doudou.service.Service;
             import userservice.UserServiceClient;
 
+            @io.doudou.service.Public
             @Service
             interface Buyers {
                 String getBuyer(boolean crash);
@@ -86,8 +87,12 @@ class RunFolderTest {
 
     @Test
     void aSaveReloadsItsServiceAndABrokenOneLeavesTheOtherRunning() throws Exception {
+        FileTree.write(folder.resolve("web/index.html"), "<h1>Shop</h1>");
         try (var run = new RunningFolder(folder)) {
-            run.awaitResponse(ORDERS, BUYER, "buyer Ada Lovelace");
+            run.awaitResponse("front door", BUYER, "buyer Ada Lovelace");
+            run.awaitResponse("front door", "/", "<h1>Shop</h1>");
+            assertThat(run.get("front door", "/user?id=1")).doesNotContain("Ada");
+            assertThat(run.output()).doesNotContain("Maven");
             run.awaitResponse("console", "registry.json", "usersvc");
 
             save(users, "Ada Lovelace", "Ada King");

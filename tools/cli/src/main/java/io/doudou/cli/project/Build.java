@@ -61,9 +61,14 @@ public final class Build {
      * @param doudouVersion the version of this generator, which must be that of the project
      */
     public static boolean isPlain(Project project, String doudouVersion) {
+        return isPlainBut("", project, doudouVersion);
+    }
+
+    /** Whether it could, if the POMs did not have this element. */
+    static boolean isPlainBut(String element, Project project, String doudouVersion) {
         var poms = project.modules().stream().map(Module::pom).toList();
         var elements = poms.stream().flatMap(pom -> pom.build().stream());
-        return elements.noneMatch(UNSUPPORTED_ELEMENTS::contains)
+        return elements.filter(it -> !it.equals(element)).noneMatch(UNSUPPORTED_ELEMENTS::contains)
                 && project.modules().stream()
                         .filter(module -> !module.javaFiles().isEmpty())
                         .allMatch(

@@ -37,12 +37,25 @@ public final class Javac implements AutoCloseable {
     private final JavaCompiler compiler;
     private final StandardJavaFileManager disk;
 
+    /** Find the processors, in the order in which they run. */
+    private final List<ClassLoader> loaders;
+
     /**
      * Uses the compiler of the running JDK.
      *
      * @throws Failure on a JRE, which has none
      */
     public Javac() {
+        this(List.of(Javac.class.getClassLoader()));
+    }
+
+    /** A compiler that runs the processors in these jars before the generator. */
+    static Javac withProcessors(List<Path> jars) {
+        return new Javac(List.of(Processors.loader(jars), Javac.class.getClassLoader()));
+    }
+
+    private Javac(List<ClassLoader> loaders) {
+        this.loaders = loaders;
         compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new Failure(
@@ -181,8 +194,8 @@ public final class Javac implements AutoCloseable {
         return all;
     }
 
-    private static List<Processor> processors() {
-        return ServiceLoader.load(Processor.class, Javac.class.getClassLoader()).stream()
+    private List<Processor> processors() {
+        return loaders.stream().flatMap(loader -> ServiceLoader.load(Processor.class, loader).stream())
                 .map(ServiceLoader.Provider::get)
                 .toList();
     }

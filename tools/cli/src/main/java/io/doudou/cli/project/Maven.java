@@ -116,6 +116,15 @@ public final class Maven {
         run(project.root(), compile ? "compiling" : "resolving libraries", command);
     }
 
+    /**
+     * Lists the libraries of the POM in a folder.
+     *
+     * @throws Failure with Maven's errors
+     */
+    void list(Path folder) {
+        run(folder, "resolving libraries", List.of("mvn", "--quiet", "--batch-mode"));
+    }
+
     private void run(Path root, String purpose, List<String> build) {
         var command = new ArrayList<>(build);
         command.addAll(

@@ -34,6 +34,8 @@ import javax.xml.parsers.ParserConfigurationException;
  * @param sections names of the elements directly below the root
  * @param build names of all elements of the build section
  * @param compilerArguments additional arguments of the compiler
+ * @param processorPaths the annotation processors of the compiler, as {@code
+ *     group:artifact:version} and the text of any further elements
  */
 record Pom(
         String artifact,
@@ -45,7 +47,8 @@ record Pom(
         List<Dependency> dependencyDetails,
         Set<String> sections,
         Set<String> build,
-        List<String> compilerArguments) {
+        List<String> compilerArguments,
+        List<String> processorPaths) {
 
     /**
      * A dependency.
@@ -117,7 +120,16 @@ record Pom(
                         .filter(it -> it.getTagName().equals("compilerArgs"))
                         .flatMap(it -> children(it, "arg").stream())
                         .map(Pom::text)
+                        .toList(),
+                build.stream()
+                        .filter(it -> it.getTagName().equals("annotationProcessorPaths"))
+                        .flatMap(it -> children(it).stream())
+                        .map(Pom::processorPath)
                         .toList());
+    }
+
+    private static String processorPath(Element path) {
+        return coordinates(path) + (children(path).size() > 3 ? ":" + text(path) : "");
     }
 
     private static String version(Element project) {

@@ -76,6 +76,11 @@ public final class Reactor {
         return outcome;
     }
 
+    /** See {@link Processors#resolve}. */
+    void resolve(Processors processors, String doudouVersion) {
+        processors.resolve(maven, doudouVersion);
+    }
+
     private Path pom() throws IOException {
         var projects = repository.projects();
         if (projects.size() == 1) {

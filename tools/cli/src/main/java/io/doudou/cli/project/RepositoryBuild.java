@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -25,14 +26,14 @@ public final class RepositoryBuild {
 
     private final Repository repository;
     private final Reactor reactor;
-    private final Javac javac;
+    private final Compilers compilers;
     private final Terminal terminal;
     private final Consumer<String> errorLines;
-    private final String doudouVersion;
 
     // Guarded by this object.
     private final Map<Module, Libraries> libraries = new HashMap<>();
     private final Map<Module, List<String>> errors = new HashMap<>();
+    private final Set<Module> warm = new HashSet<>();
 
     /** The modules that the last update compiled, whose sources may have times in the future. */
     private final Set<Module> compiled = new HashSet<>();
@@ -40,21 +41,18 @@ public final class RepositoryBuild {
     /**
      * @param reactor runs Maven for this repository
      * @param errorLines prints a line of an error, which may quote a source
-     * @param doudouVersion the version of this generator
      */
     public RepositoryBuild(
             Repository repository,
             Reactor reactor,
-            Javac javac,
+            Compilers compilers,
             Terminal terminal,
-            Consumer<String> errorLines,
-            String doudouVersion) {
+            Consumer<String> errorLines) {
         this.errorLines = errorLines;
         this.repository = repository;
         this.reactor = reactor;
-        this.javac = javac;
+        this.compilers = compilers;
         this.terminal = terminal;
-        this.doudouVersion = doudouVersion;
     }
 
     /**
@@ -119,8 +117,7 @@ public final class RepositoryBuild {
     }
 
     private boolean isPlain(Module module) {
-        var root = repository.whole().root();
-        return Build.isPlain(new Project(root, repository.lineage(module), root), doudouVersion);
+        return compilers.of(repository.lineage(module)).isPresent();
     }
 
     private boolean isReadyToCompile(Module module) {
@@ -138,8 +135,10 @@ public final class RepositoryBuild {
             } else {
                 fail(List.of(module), messages);
             }
-        } catch (Failure failure) {
-            fail(List.of(module), List.of(failure.message()));
+        } catch (Failure | LinkageError | ServiceConfigurationError failure) {
+            if (!compilers.leaveToMaven(repository.lineage(module))) {
+                fail(List.of(module), List.of(String.valueOf(failure.getMessage())));
+            }
         }
     }
 
@@ -148,7 +147,7 @@ public final class RepositoryBuild {
         var modules = new ArrayList<>(repository.whole().modules());
         modules.addFirst(repository.lineage(module).getFirst());
         var root = repository.whole().root();
-        return new Build(new Project(root, modules, root), libraries, javac);
+        return new Build(new Project(root, modules, root), libraries, compilers.of(repository.lineage(module)).orElseThrow());
     }
 
     private void fail(List<Module> modules, List<String> messages) {
@@ -230,12 +229,24 @@ public final class RepositoryBuild {
         return folders;
     }
 
+    /**
+     * Asks Maven for the annotation processors of a program's modules, unless they are known, so
+     * that later builds need no Maven. Does not block a build.
+     */
+    public void findProcessors(Module program) {
+        for (var module : repository.needs(program)) {
+            compilers.resolve(repository.lineage(module), reactor);
+        }
+    }
+
     /** Compiles a program and drops the result, because the first compilation is slow. */
     public synchronized void warmUp(Module program) {
-        if (isBuilt(program)) {
-            for (var module : repository.needs(program)) {
-                if (isPlain(module)) {
+        for (var module : repository.needs(program)) {
+            if (isBuilt(program) && isPlain(module) && warm.add(module)) {
+                try {
                     build(module).compiled(module);
+                } catch (Failure | LinkageError | ServiceConfigurationError unusable) {
+                    compilers.leaveToMaven(repository.lineage(module));
                 }
             }
         }

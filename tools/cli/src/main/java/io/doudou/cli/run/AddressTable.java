@@ -7,17 +7,24 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Prints where the nodes, the console and the gateway listen. */
-record AddressTable(Terminal terminal) {
+/** Prints where the nodes, the console and the gateway listen. Thread-safe. */
+final class AddressTable {
+
+    private final Terminal terminal;
+    private String printed = "";
+
+    AddressTable(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /**
-     * Prints the table at once, so that no log line divides it.
+     * Prints the table unless it is the same as the last. It is printed at once, so that no log line divides it.
      *
      * @param nodes the address of each node, or why it has none
      * @param entrances the addresses for people, by their titles
      * @param clusterOptions with which {@code doudou cluster} reaches the nodes
      */
-    void print(Map<String, String> nodes, Map<String, String> entrances, String clusterOptions) {
+    synchronized void print(Map<String, String> nodes, Map<String, String> entrances, String clusterOptions) {
         int width =
                 Stream.concat(nodes.keySet().stream(), entrances.keySet().stream())
                         .mapToInt(String::length)
@@ -33,7 +40,11 @@ record AddressTable(Terminal terminal) {
         lines.add(terminal.dim("  doudou cluster members " + clusterOptions));
         lines.add(terminal.dim("  A save reloads what it changes. Ctrl-C stops everything."));
         lines.add("");
-        terminal.line(String.join(System.lineSeparator(), lines));
+        var table = String.join(System.lineSeparator(), lines);
+        if (!table.equals(printed)) {
+            printed = table;
+            terminal.line(table);
+        }
     }
 
     private static String padded(String name, int width) {

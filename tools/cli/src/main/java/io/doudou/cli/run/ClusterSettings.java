@@ -3,9 +3,11 @@ package io.doudou.cli.run;
 import io.doudou.app.ApplicationOptions;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
+import io.doudou.gateway.GatewayOptions;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,15 @@ import java.util.regex.Pattern;
 
 /** The variables that make programs the nodes of one cluster on this machine, and of no other. */
 final class ClusterSettings {
+
+    /** Where the console and the gateway offer their tools to agents. */
+    static final String TOOLS_PATH = "/mcp";
+
+    /** What a {@code .env} file says of its service, and a gateway that reads it must not take. */
+    private static final List<String> OF_SERVICE =
+            List.of("GDD_SERVICE_NAME", "GDD_SERVICE_VERSION", "GDD_ROUTE_ROOT_PATH", "GDD_MCP_CONSOLE");
+
+    private static final List<String> STATIC_FOLDERS = List.of("web", "public", "static");
 
     /** The same for all nodes. An empty value turns off what a {@code .env} file has. */
     private static final Map<String, String> FIXED =
@@ -40,12 +51,14 @@ final class ClusterSettings {
     private static final Pattern LOCAL_ADDRESS =
             Pattern.compile("\\w+://(?:localhost|127\\.0\\.0\\.1|\\[::1])(?:[:/].*)?");
 
+    private final Path folder;
     private final RunOptions options;
     private final Ports ports;
     private final String label;
     private final String peerKey = UUID.randomUUID().toString();
 
     ClusterSettings(Path folder, RunOptions options, Ports ports) {
+        this.folder = folder;
         this.options = options;
         this.ports = ports;
         this.label = "run-" + Integer.toHexString(folder.toString().hashCode());
@@ -72,6 +85,8 @@ final class ClusterSettings {
         variables.put("GDD_MEM_SEED", "");
         variables.put("GDD_MEM_PORT", String.valueOf(ports.seed()));
         variables.put("GDD_MEM_NAME", "doudou-console");
+        variables.put("GDD_MCP_PATH", TOOLS_PATH);
+        variables.put("GDD_MCP_CONSOLE", "true");
         return variables;
     }
 
@@ -79,7 +94,31 @@ final class ClusterSettings {
     Map<String, String> ofGateway() {
         var variables = common(ports.gateway());
         variables.put("GDD_MEM_NAME", "doudou-gateway");
+        variables.put("GDD_BROKER", "memory");
+        variables.put("GDD_TRANSPORT", "http");
+        variables.put("GDD_PROTOCOLS", "http");
+        OF_SERVICE.forEach(key -> variables.put(key, ""));
+        var own = options.settingsIn(folder);
+        variables.put("GDD_MCP_PATH", own.text("GDD_MCP_PATH").orElse(TOOLS_PATH));
+        var files = own.text(GatewayOptions.STATIC.key()).orElseGet(this::usualStaticFolder);
+        variables.put(
+                GatewayOptions.STATIC.key(), files.isBlank() ? "" : folder.resolve(files).toString());
         return variables;
+    }
+
+    /** The settings of that gateway: its variables, and those of the run's folder. */
+    Settings gatewaySettings() {
+        return options.settingsIn(folder, ofGateway());
+    }
+
+    /** A folder with a page that is ready to serve, and is not the source of one; or empty. */
+    private String usualStaticFolder() {
+        return STATIC_FOLDERS.stream()
+                .filter(name -> Files.exists(folder.resolve(name, "index.html")))
+                .filter(name -> !Files.exists(folder.resolve(name, "package.json")))
+                .filter(name -> !Files.exists(folder.resolve(name, "pom.xml")))
+                .findFirst()
+                .orElse("");
     }
 
     /** The variables of a node, except its name as a member, which each process has anew. */

@@ -7,6 +7,8 @@ import java.util.Optional;
 /** One node of a service, and what it is doing. Guarded by the {@link Nodes} that it belongs to. */
 final class Node {
 
+    static final String DOWN = "is down; the log above says why";
+
     enum State {
         /** Its service has never compiled. */
         UNBUILT,
@@ -53,7 +55,7 @@ final class Node {
             case WAITING, STARTING -> "starting";
             case READY -> address;
             case FINISHED -> "has finished";
-            case DOWN -> "is down; the log above says why";
+            case DOWN -> DOWN;
         };
     }
 }

@@ -28,15 +28,13 @@ final class Nodes implements AutoCloseable {
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<String, LiveCommand.Load> code = new HashMap<>();
     private final Map<String, Started> processes = new HashMap<>();
-    private Map<String, String> reported = Map.of();
     private boolean isOpen;
     private boolean closed;
 
     private record Started(Launcher.Layout layout, ServiceProcess process) {}
 
     /**
-     * @param onSettled gets the status of each node, when none is starting and one differs from the
-     *     last call
+     * @param onSettled gets the status of each node, whenever none is starting
      */
     Nodes(Launcher launcher, MergedLog log, Consumer<Map<String, String>> onSettled) {
         this.launcher = launcher;
@@ -182,10 +180,7 @@ final class Nodes implements AutoCloseable {
         if (nodes.values().stream().allMatch(Node::isSettled)) {
             var statuses = new LinkedHashMap<String, String>();
             nodes.forEach((name, node) -> statuses.put(name, node.status()));
-            if (!statuses.equals(reported)) {
-                reported = statuses;
-                onSettled.accept(statuses);
-            }
+            onSettled.accept(statuses);
         }
     }
 

@@ -105,10 +105,15 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
         return String.valueOf(file.getFileName()).startsWith(".env");
     }
 
-    /** Whether the command should start a gateway: something is public, and no program is one. */
-    boolean needsGateway() {
-        return services.stream().noneMatch(LocalService::isGateway)
-                && services.stream()
+    /** Whether a service is the repository's own gateway. */
+    boolean hasGateway() {
+        return services.stream().anyMatch(LocalService::isGateway);
+    }
+
+    /** Whether the command should start a gateway for some services, which have public methods. */
+    boolean needsGateway(List<LocalService> some) {
+        return !hasGateway()
+                && some.stream()
                         .flatMap(service -> repository.needs(service.module()).stream())
                         .distinct()
                         .anyMatch(Sources::marksPublic);

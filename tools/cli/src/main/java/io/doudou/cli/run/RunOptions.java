@@ -5,6 +5,7 @@ import io.doudou.option.Settings;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -93,6 +94,13 @@ public record RunOptions(
 
     /** The settings that a program in this folder would have without the run's own. */
     Settings settingsIn(Path folder) {
-        return Settings.read(arguments.toArray(String[]::new), environment, folder);
+        return settingsIn(folder, Map.of());
+    }
+
+    /** The same with more variables. */
+    Settings settingsIn(Path folder, Map<String, String> variables) {
+        var all = new HashMap<>(environment);
+        all.putAll(variables);
+        return Settings.read(arguments.toArray(String[]::new), all, folder);
     }
 }

@@ -4,8 +4,9 @@ import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
-import io.doudou.cli.project.Javac;
+import io.doudou.cli.project.Compilers;
 import io.doudou.cli.project.Maven;
+import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Reactor;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.RepositoryBuild;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -35,11 +38,16 @@ public final class RunningSystem implements AutoCloseable {
     private final RunOptions options;
     private final Shell shell;
     private final Terminal terminal;
-    private final String doudouVersion;
-    private final Javac javac = new Javac();
+    
+    /** Locked while it compiles. */
+    private final Compilers compilers;
+
     private final MergedLog log;
+    private final AddressTable table;
+    private final BlockingQueue<Map<String, String>> firstAddresses = new ArrayBlockingQueue<>(1);
     private final Path work;
     private final CodeCopies copies;
+    private final Thread warmUp = Thread.ofPlatform().daemon().name("warm-up").unstarted(this::warmUp);
     private final AtomicBoolean isWarm = new AtomicBoolean();
 
     /** The libraries of each service in its last good build, which a wrong POM does not change. */
@@ -48,6 +56,7 @@ public final class RunningSystem implements AutoCloseable {
     /** The services whose newest settings have not been loaded, or whose last build failed. */
     private final Set<String> mustReload = new HashSet<>();
 
+    private boolean wantsGateway;
     private volatile Plan plan;
     private volatile RepositoryBuild build;
 
@@ -62,7 +71,8 @@ public final class RunningSystem implements AutoCloseable {
         this.options = options;
         this.shell = shell;
         this.terminal = terminal;
-        this.doudouVersion = doudouVersion;
+        this.compilers = new Compilers(doudouVersion);
+        this.table = new AddressTable(terminal);
         this.log = new MergedLog(terminal);
         try {
             // Maven names the classes of modules by their real paths.
@@ -81,10 +91,9 @@ public final class RunningSystem implements AutoCloseable {
         return new RepositoryBuild(
                 plan.repository(),
                 reactor,
-                javac,
+                compilers,
                 terminal,
-                line -> terminal.detail(Printable.withTabs(line)),
-                doudouVersion);
+                line -> terminal.detail(Printable.withTabs(line)));
     }
 
     /**
@@ -106,14 +115,41 @@ public final class RunningSystem implements AutoCloseable {
 
     /** Starts the services and updates them, until the thread is interrupted; then stops them. */
     public void run() throws InterruptedException {
+        run(Optional.empty());
+    }
+
+    /** Uses a system once all its nodes have started or failed. */
+    @FunctionalInterface
+    public interface Visitor {
+
+        /**
+         * @param addresses of the nodes by their names, and of the {@code console}
+         * @return whether the system is to keep running
+         */
+        boolean visit(Map<String, String> addresses) throws InterruptedException;
+    }
+
+    /** As {@link #run()}, but a visitor uses the system first, and may stop it. */
+    public void run(Visitor visitor) throws InterruptedException {
+        run(Optional.of(visitor));
+    }
+
+    private void run(Optional<Visitor> visitor) throws InterruptedException {
         introduce();
         try (var ports = Ports.claim(options.port());
                 var _ = new OwnLog(log)) {
             var cluster = new ClusterSettings(folder, options, ports);
             var launcher = new Launcher(folder, options, cluster, shell, work);
-            try (var own = new OwnNodes(cluster, work.resolve("console"));
-                    var nodes = new Nodes(launcher, log, all -> settled(own, cluster, all))) {
-                follow(new Parts(launcher, own, nodes));
+            try (var own = new OwnNodes(cluster, work.resolve("console"), log);
+                    var nodes = new Nodes(launcher, log, all -> settled(own, cluster, all));
+                    var files = new WatchedFiles(folder, plan)) {
+                var parts = new Parts(cluster, launcher, own, nodes);
+                update(parts, plan.services());
+                own.awaitConsole();
+                nodes.open();
+                if (visitor.isEmpty() || visitor.get().visit(firstAddresses.take())) {
+                    follow(parts, files);
+                }
             }
         } catch (InterruptedException stopped) {
             terminal.line(terminal.dim("doudou: stopped"));
@@ -121,7 +157,7 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private record Parts(Launcher launcher, OwnNodes own, Nodes nodes) {}
+    private record Parts(ClusterSettings cluster, Launcher launcher, OwnNodes own, Nodes nodes) {}
 
     private void introduce() {
         var names = plan.services().stream().map(LocalService::name).toList();
@@ -142,55 +178,27 @@ public final class RunningSystem implements AutoCloseable {
         terminal.line(terminal.dim("doudou: " + Printable.of(text)));
     }
 
-    private void follow(Parts parts) throws InterruptedException {
-        var changes = watch();
-        try {
-            update(parts, plan.services());
-            parts.own().awaitConsole();
-            parts.nodes().open();
-            while (!Thread.interrupted()) {
-                var files = changes.next();
-                say("changed " + summary(files));
-                try {
-                    var hasNewPom = files.stream().anyMatch(file -> file.endsWith("pom.xml"));
-                    if (hasNewPom) {
-                        planAgain();
-                        var older = changes;
-                        changes = watch();
-                        older.close();
-                    }
-                    files.stream().filter(Plan::isSettingsFile).forEach(this::settingsChanged);
-                    update(parts, hasNewPom ? plan.services() : plan.affectedBy(files));
-                } catch (Failure failure) {
-                    terminal.failure(failure.message());
-                    failure.details().forEach(terminal::detail);
-                } catch (UncheckedIOException failure) {
-                    // Files come and go while Git switches branches; another change follows.
-                    terminal.failure("cannot build: " + failure.getCause());
+    private void follow(Parts parts, WatchedFiles watched) throws InterruptedException {
+        while (!Thread.interrupted()) {
+            var files = watched.next();
+            say("changed " + summary(files));
+            try {
+                var hasNewPom = files.stream().anyMatch(file -> file.endsWith("pom.xml"));
+                if (hasNewPom) {
+                    planAgain();
+                    watched.follow(plan);
                 }
+                files.stream().filter(Plan::isSettingsFile).forEach(it -> settingsChanged(parts, it));
+                update(parts, hasNewPom ? plan.services() : plan.affectedBy(files));
+            } catch (Failure failure) {
+                terminal.failure(failure.message());
+                failure.details().forEach(terminal::detail);
+            } catch (UncheckedIOException failure) {
+                // Files come and go while Git switches branches; another change follows.
+                terminal.failure("cannot build: " + failure.getCause());
             }
-            throw new InterruptedException();
-        } finally {
-            changes.close();
         }
-    }
-
-    private Changes watch() {
-        var folders =
-                plan.services().stream()
-                        .flatMap(service -> Stream.of(service.home(), service.home().resolve("..")))
-                        .map(Path::normalize)
-                        .distinct()
-                        .toList();
-        return new Changes(
-                plan.repository().whole(),
-                () ->
-                        Stream.concat(
-                                folders.stream()
-                                        .filter(Files::isReadable)
-                                        .flatMap(Changes::settingsFiles),
-                                Repository.projectFolders(folder).stream()
-                                        .map(project -> project.resolve("pom.xml"))));
+        throw new InterruptedException();
     }
 
     private static String summary(Set<Path> files) {
@@ -209,16 +217,20 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private void settingsChanged(Path file) {
+    private void settingsChanged(Parts parts, Path file) {
+        if (folder.startsWith(file.resolveSibling(""))) {
+            parts.own().stopGateway();
+        }
         plan.affectedBy(List.of(file)).forEach(service -> mustReload.add(service.name()));
     }
 
     /** Builds some services and reloads those whose code has changed. */
     private void update(Parts parts, List<LocalService> affected) throws InterruptedException {
         var open = new ArrayList<>(affected);
+        updateGateway(parts, affected);
         parts.nodes().hold(affected);
         try {
-            synchronized (javac) {
+            synchronized (compilers) {
                 var programs = affected.stream().map(LocalService::module).toList();
                 build.update(programs, () -> loadEarly(parts, open));
             }
@@ -229,6 +241,17 @@ public final class RunningSystem implements AutoCloseable {
             open.forEach(service -> reportErrors(parts.nodes(), service));
         } finally {
             parts.nodes().release(affected);
+        }
+    }
+
+    /** Once started, the gateway runs even if nothing is public any more. */
+    private void updateGateway(Parts parts, List<LocalService> affected) {
+        if (plan.hasGateway() && wantsGateway) {
+            parts.own().stopGateway();
+        }
+        wantsGateway = !plan.hasGateway() && (wantsGateway || plan.needsGateway(affected));
+        if (wantsGateway) {
+            parts.own().startGateway(parts.cluster().gatewaySettings());
         }
     }
 
@@ -280,29 +303,41 @@ public final class RunningSystem implements AutoCloseable {
         Optional.ofNullable(statuses.get(ClusterSettings.frontDoor(plan.services())))
                 .ifPresent(address -> entrances.put(OwnNodes.FRONT_DOOR, address));
         entrances.putAll(own.addresses());
-        new AddressTable(terminal).print(statuses, entrances, cluster.clusterOptions());
+        table.print(statuses, entrances, cluster.clusterOptions());
         if (!isWarm.getAndSet(true)) {
-            Thread.ofPlatform().daemon().name("warm-up").start(this::warmUp);
+            var all = new HashMap<>(statuses);
+            all.putAll(entrances);
+            firstAddresses.add(all);
+            warmUp.start();
         }
     }
 
     /** The first compilation is slow, so it is done before the first save, after the start. */
     private void warmUp() {
-        for (var service : plan.services()) {
-            synchronized (javac) {
-                try {
-                    build.warmUp(service.module());
-                } catch (Failure | UncheckedIOException changedMeanwhile) {
-                    return; // The build of that change reports it.
-                }
+        var programs = plan.services().stream().map(LocalService::module).toList();
+        var current = build;
+        try {
+            programs.forEach(program -> warmUp(current, program));
+            programs.forEach(current::findProcessors);
+            programs.forEach(program -> warmUp(current, program));
+        } catch (Failure | UncheckedIOException changedMeanwhile) {
+            // The build of that change reports it.
+        }
+    }
+
+    private void warmUp(RepositoryBuild current, Module program) {
+        synchronized (compilers) {
+            if (!Thread.currentThread().isInterrupted()) {
+                current.warmUp(program);
             }
         }
     }
 
     @Override
     public void close() {
-        synchronized (javac) {
-            javac.close();
+        warmUp.interrupt(); // Ends its Maven, if one runs.
+        synchronized (compilers) {
+            compilers.close();
         }
         try {
             FileTree.delete(work);

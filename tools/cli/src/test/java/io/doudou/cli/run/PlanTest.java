@@ -28,7 +28,7 @@ class PlanTest {
         assertThat(names(plan.services())).containsExactly("catalog", "loans", "members");
         assertThat(plan.notes()).singleElement().asString().startsWith("library-all is left out");
         assertThat(plan.repository().whole().root()).isEqualTo(library);
-        assertThat(plan.needsGateway()).isTrue();
+        assertThat(needsGateway(plan)).isTrue();
         assertThat(names(Plan.of(library.resolve("all"), Map.of()).services()))
                 .containsExactly("all");
     }
@@ -46,7 +46,7 @@ class PlanTest {
                 .flatExtracting(LocalService::nodeNames)
                 .containsExactly("orders", "users#1", "users#2");
         assertThat(plan.services().getFirst().home()).isEqualTo(folder.resolve("shop/orders"));
-        assertThat(plan.needsGateway()).isFalse();
+        assertThat(needsGateway(plan)).isFalse();
     }
 
     @Test
@@ -84,10 +84,10 @@ class PlanTest {
     @Test
     void aRepositoryWithItsOwnGatewayGetsNoSecond() throws IOException {
         program("users", "@Public interface Users {}");
-        assertThat(Plan.of(folder, Map.of()).needsGateway()).isTrue();
+        assertThat(needsGateway(Plan.of(folder, Map.of()))).isTrue();
 
         program("edge", "", "doudou-gateway");
-        assertThat(Plan.of(folder, Map.of()).needsGateway()).isFalse();
+        assertThat(needsGateway(Plan.of(folder, Map.of()))).isFalse();
     }
 
     @Test
@@ -98,6 +98,10 @@ class PlanTest {
         program("users", "");
         assertThatThrownBy(() -> Plan.of(folder, Map.of("user", 2)))
                 .hasMessage("--nodes names 'user', but the services are users");
+    }
+
+    private static boolean needsGateway(Plan plan) {
+        return plan.needsGateway(plan.services());
     }
 
     private List<String> affected(Plan plan, String file) {
