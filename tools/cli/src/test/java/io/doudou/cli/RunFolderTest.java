@@ -93,7 +93,7 @@ class RunFolderTest {
             run.awaitResponse("front door", "/", "<h1>Shop</h1>");
             assertThat(run.get("front door", "/user?id=1")).doesNotContain("Ada");
             assertThat(run.output()).doesNotContain("Maven");
-            run.awaitResponse("console", "registry.json", "usersvc");
+            run.awaitResponse("console", "api/map", "service:usersvc");
 
             save(users, "Ada Lovelace", "Ada King");
             run.awaitResponse(ORDERS, BUYER, "buyer Ada King");

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** The variables that make programs the nodes of one cluster on this machine, and of no other. */
@@ -43,6 +42,11 @@ final class ClusterSettings {
                     Map.entry("GDD_MEM_CIDRS_ALLOWED", ""),
                     Map.entry("GDD_MEM_MEMBERS_FILE", ""),
                     Map.entry("GDD_MANAGE_ENABLE", "true"),
+                    // Without a login, nodes on one machine trust each other for the console.
+                    Map.entry("GDD_MANAGE_USER", ""),
+                    Map.entry("GDD_MANAGE_PASS", ""),
+                    Map.entry("GDD_MANAGE_ROLE", ""),
+                    Map.entry("GDD_MANAGE_KEY", ""),
                     Map.entry("GDD_MANAGE_PORT", ""));
 
     private static final Set<String> CHOSEN =
@@ -55,7 +59,6 @@ final class ClusterSettings {
     private final RunOptions options;
     private final Ports ports;
     private final String label;
-    private final String peerKey = UUID.randomUUID().toString();
 
     ClusterSettings(Path folder, RunOptions options, Ports ports) {
         this.folder = folder;
@@ -85,6 +88,8 @@ final class ClusterSettings {
         variables.put("GDD_MEM_SEED", "");
         variables.put("GDD_MEM_PORT", String.valueOf(ports.seed()));
         variables.put("GDD_MEM_NAME", "doudou-console");
+        // Nodes that have just started or reloaded respond slowly.
+        variables.put("GDD_MANAGE_PEER_TIMEOUT", "3s");
         variables.put("GDD_MCP_PATH", TOOLS_PATH);
         variables.put("GDD_MCP_CONSOLE", "true");
         return variables;
@@ -152,7 +157,6 @@ final class ClusterSettings {
         variables.put("GDD_MEM_PORT", "0");
         variables.put("GDD_MEM_SEED", seed());
         variables.put("GDD_MEM_LABEL", label);
-        variables.put("GDD_MANAGE_KEY", peerKey);
         return variables;
     }
 

@@ -27,7 +27,7 @@ class ClusterSettingsTest {
             var second = new ClusterSettings(Path.of("bank"), DEFAULTS, other).ofGateway();
 
             assertThat(other.gateway() / Ports.BLOCK).isNotEqualTo(one.gateway() / Ports.BLOCK);
-            for (var key : List.of("GDD_PORT", "GDD_MEM_SEED", "GDD_MEM_LABEL", "GDD_MANAGE_KEY")) {
+            for (var key : List.of("GDD_PORT", "GDD_MEM_SEED", "GDD_MEM_LABEL")) {
                 assertThat(first.get(key)).as(key).isNotEqualTo(second.get(key));
             }
             assertThat(one.node("users")).isEqualTo(one.node("users")).isNotEqualTo(one.node("b"));
