@@ -7,14 +7,14 @@ import io.doudou.protocol.Head;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol of a request, told apart as the server of a service does. */
-enum Kind {
+public enum Kind {
     HTTP,
     WEBSOCKET,
     GRPC;
 
     static final String GRPC_TYPE = "application/grpc";
 
-    static Kind of(Head head) {
+    public static Kind of(Head head) {
         var headers = head.headers();
         if (head.isHttp2()) {
             return head.method().equals("POST") && isGrpc(headers.get(HeaderNames.CONTENT_TYPE))

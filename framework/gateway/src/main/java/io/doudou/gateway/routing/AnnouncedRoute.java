@@ -1,6 +1,7 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
+import io.doudou.gateway.forward.Kind;
 import io.doudou.http.dispatch.GatewayMark;
 
 import java.util.List;
@@ -46,9 +47,9 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
     /**
      * @param target the path and query of the request
      */
-    Routing route(String target, Routing.Kind kind, HeaderList headers, IntSupplier dice) {
+    Routing route(String target, Kind kind, HeaderList headers, IntSupplier dice) {
         var service = claim.key().service();
-        var nodes = (kind == Routing.Kind.WEBSOCKET ? sockets : choice).nodes(headers, dice);
+        var nodes = (kind == Kind.WEBSOCKET ? sockets : choice).nodes(headers, dice);
         if (nodes.isEmpty()) {
             return Routing.Refused.noNode(service);
         }
@@ -61,7 +62,6 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
                 route.path().isEmpty() ? route.grpc() : route.path(),
                 route.access(),
                 target,
-                kind,
                 route.idempotent(),
                 route.streaming(),
                 mark,

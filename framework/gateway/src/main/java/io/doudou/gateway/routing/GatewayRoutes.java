@@ -2,6 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.gateway.forward.Kind;
 import io.doudou.http.loop.Engine;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Head;
@@ -103,22 +104,22 @@ public final class GatewayRoutes implements AutoCloseable {
 
     /** Decides about a request. Never blocks. */
     public Routing route(Head head) {
-        return route(head.method(), head.target(), head.headers(), head.isHttp2());
+        return route(head.method(), head.target(), head.headers(), Kind.of(head));
     }
 
-    /** Decides about a request as if it had come over HTTP/1.1. Never blocks. */
+    /** Decides about a request that is neither a gRPC call nor a WebSocket. Never blocks. */
     public Routing route(String method, String target, HeaderList headers) {
-        return route(method, target, headers, false);
+        return route(method, target, headers, Kind.HTTP);
     }
 
     /** A part of the routes could send a request to the wrong service, so none is used. */
-    private Routing route(String method, String target, HeaderList headers, boolean isHttp2) {
+    private Routing route(String method, String target, HeaderList headers, Kind kind) {
         var now = state;
         if (!now.isReady()) {
             var detail = "The gateway has not read the registry yet.";
             return new Routing.Refused(new Fault(503, "upstream.unreachable", detail), "");
         }
-        return now.table().route(method, target, headers, isHttp2);
+        return now.table().route(method, target, headers, kind);
     }
 
     /** The nodes that requests go to, with addresses that have no path. */

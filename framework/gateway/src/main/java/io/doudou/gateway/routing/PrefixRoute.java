@@ -1,6 +1,7 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
+import io.doudou.gateway.forward.Kind;
 import io.doudou.http.dispatch.GatewayMark;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.text.Percent;
@@ -35,8 +36,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
      *
      * @throws io.doudou.fault.Fault 400 when the path cannot be decoded
      */
-    Routing route(
-            String method, Target target, Routing.Kind kind, HeaderList headers, IntSupplier dice) {
+    Routing route(String method, Target target, Kind kind, HeaderList headers, IntSupplier dice) {
         var rest = target.path().substring(prefix.path().length());
         var path = basePath + (prefix.isKept() ? target.path() : rest);
         // Lenient servers read broken UTF-8 as dots and slashes.
@@ -60,8 +60,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
                 prefix.path() + "/*",
                 Optional.empty(),
                 (path.isEmpty() ? "/" : path) + query,
-                kind,
-                kind != Routing.Kind.GRPC && IDEMPOTENT.contains(method),
+                kind != Kind.GRPC && IDEMPOTENT.contains(method),
                 false,
                 GatewayMark.PREFIX,
                 prefix.isKept() ? "" : prefix.path(),

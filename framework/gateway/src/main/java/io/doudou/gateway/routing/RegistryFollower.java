@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Knows the nodes of services: a watch for each service, and a poll for new names, which registries
@@ -30,6 +31,9 @@ final class RegistryFollower {
     private static final Logger LOG = System.getLogger(GatewayRoutes.class.getName());
 
     private static final int SERVICES_MAX = 5_000;
+
+    /** How often the first lookup of a service fails before the gateway stops waiting for it. */
+    private static final int FAILURES_MAX = 3;
 
     private final Registry registry;
     private final Workers workers;
@@ -66,9 +70,17 @@ final class RegistryFollower {
         }
     }
 
-    /** Whether the registry was read once. */
+    /**
+     * Whether the registry was read once. One service that cannot be looked up, such as a DNS name
+     * that does not exist yet, does not hold back the others.
+     */
     boolean isComplete() {
-        return isListed && followed.values().stream().allMatch(each -> each.versions != null);
+        if (!isListed) {
+            return false;
+        }
+        var all = List.copyOf(followed.values());
+        return all.stream().allMatch(each -> each.versions != null || each.isGivenUp())
+                && (all.isEmpty() || all.stream().anyMatch(each -> each.versions != null));
     }
 
     /** The versions of each service, by its name. */
@@ -140,6 +152,7 @@ final class RegistryFollower {
         private final boolean isNamed;
         private final Worker worker;
         private volatile @Nullable List<Service> versions;
+        private final AtomicInteger failures = new AtomicInteger();
 
         Followed(String name, Registry source, boolean isNamed) {
             this.name = name;
@@ -157,13 +170,29 @@ final class RegistryFollower {
                 }
                 worker.close();
             } catch (ServiceException failure) {
-                worker.hindered(String.valueOf(failure.getMessage()));
+                failed(failure);
                 ticker.sleep(POLL);
             } catch (IllegalArgumentException badName) {
                 LOG.log(Level.WARNING, "cannot follow {0}: {1}", name, badName.getMessage());
                 set(List.of());
                 worker.close();
             }
+        }
+
+        private void failed(ServiceException failure) {
+            worker.hindered(String.valueOf(failure.getMessage()));
+            if (versions == null && !isGivenUp() && failures.incrementAndGet() == FAILURES_MAX) {
+                LOG.log(
+                        Level.WARNING,
+                        "cannot look up {0}, and will try again: {1}",
+                        name,
+                        failure.getMessage());
+                changed.run();
+            }
+        }
+
+        boolean isGivenUp() {
+            return failures.get() >= FAILURES_MAX;
         }
 
         private void set(List<Service> now) {

@@ -2,6 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.gateway.forward.Kind;
 import io.doudou.http.dispatch.PathTree;
 import io.doudou.http.dispatch.Target;
 
@@ -10,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
@@ -27,7 +27,6 @@ final class RouteTable {
 
     private static final Routing UNKNOWN = new Routing.Unknown();
     private static final String MANAGEMENT = "/go-doudou";
-    private static final String GRPC_TYPE = "application/grpc";
 
     /** The order in which a server looks for the method of a WebSocket. */
     private static final List<String> SOCKET_METHODS =
@@ -73,19 +72,19 @@ final class RouteTable {
         return dot < 0 ? path : "/" + path.substring(dot + 1);
     }
 
-    Routing route(String method, String text, HeaderList headers, boolean isHttp2) {
+    Routing route(String method, String text, HeaderList headers, Kind kind) {
         try {
             var target = Target.of(text);
             if (!target.path().startsWith("/") || isManagement(target.path())) {
                 return UNKNOWN;
             }
-            return route(method, target, headers, kind(method, headers, isHttp2));
+            return route(method, target, headers, kind);
         } catch (Fault malformed) {
             return new Routing.Refused(malformed, "");
         }
     }
 
-    private Routing route(String method, Target target, HeaderList headers, Routing.Kind kind) {
+    private Routing route(String method, Target target, HeaderList headers, Kind kind) {
         var prefixed = prefixed(target.path());
         if (prefixed != null && !prefixed.prefix().isCatchAll()) {
             return prefixed.route(method, target, kind, headers, dice);
@@ -97,38 +96,7 @@ final class RouteTable {
         if (prefixed != null) {
             return prefixed.route(method, target, kind, headers, dice);
         }
-        return kind == Routing.Kind.GRPC ? UNKNOWN : otherVerbs(target.path());
-    }
-
-    private static Routing.Kind kind(String method, HeaderList headers, boolean isHttp2) {
-        if (isHttp2) {
-            return method.equals("POST") && isGrpc(headers.get("Content-Type"))
-                    ? Routing.Kind.GRPC
-                    : Routing.Kind.HTTP;
-        }
-        return method.equals("GET")
-                        && names(headers.get("Upgrade"), "websocket")
-                        && names(headers.get("Connection"), "upgrade")
-                ? Routing.Kind.WEBSOCKET
-                : Routing.Kind.HTTP;
-    }
-
-    private static boolean isGrpc(@Nullable String type) {
-        var length = GRPC_TYPE.length();
-        return type != null
-                && type.regionMatches(true, 0, GRPC_TYPE, 0, length)
-                && (type.length() == length || "+;".indexOf(type.charAt(length)) >= 0);
-    }
-
-    private static boolean names(@Nullable String header, String token) {
-        if (header != null) {
-            for (var each : header.split(",", -1)) {
-                if (each.strip().toLowerCase(Locale.ROOT).equals(token)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return kind == Kind.GRPC ? UNKNOWN : otherVerbs(target.path());
     }
 
     private @Nullable PrefixRoute prefixed(String path) {
@@ -141,17 +109,17 @@ final class RouteTable {
     }
 
     private @Nullable Routing announced(
-            String method, Target target, HeaderList headers, Routing.Kind kind) {
+            String method, Target target, HeaderList headers, Kind kind) {
         var path = target.path();
         var text = target.query().isEmpty() ? path : path + "?" + target.query();
-        if (kind == Routing.Kind.GRPC) {
+        if (kind == Kind.GRPC) {
             var called = procedures.getOrDefault(path, procedures.get(withoutPackage(path)));
             // The node reads the procedure from the path, so it gets the one that it announced.
             return called == null || !target.query().isEmpty()
                     ? null
                     : called.route(called.claim().pattern(), kind, headers, dice);
         }
-        var socket = kind == Routing.Kind.WEBSOCKET ? socket(path) : null;
+        var socket = kind == Kind.WEBSOCKET ? socket(path) : null;
         if (socket != null) {
             return socket.route(text, kind, headers, dice);
         }
@@ -160,7 +128,7 @@ final class RouteTable {
             // The node redirects or serves it, as it does for its own callers.
             found = find(method, withOtherSlash(path));
         }
-        return found == null ? null : found.route(text, Routing.Kind.HTTP, headers, dice);
+        return found == null ? null : found.route(text, Kind.HTTP, headers, dice);
     }
 
     private @Nullable AnnouncedRoute socket(String path) {

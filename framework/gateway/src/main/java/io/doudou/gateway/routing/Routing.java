@@ -10,13 +10,6 @@ import java.util.Optional;
 /** The decision about one request. */
 public sealed interface Routing {
 
-    /** How a request is forwarded. */
-    enum Kind {
-        HTTP,
-        GRPC,
-        WEBSOCKET
-    }
-
     /**
      * The request goes to a service.
      *
@@ -39,7 +32,6 @@ public sealed interface Routing {
             String pattern,
             Optional<Access> access,
             String target,
-            Kind kind,
             boolean idempotent,
             boolean streaming,
             String mark,

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** The table follows the registry. */
 class GatewayRoutesTest {
@@ -134,7 +135,7 @@ class GatewayRoutesTest {
     void theGatewayIsReadyOnceItHasReadTheRegistryAndKeepsItsRoutesInAnOutage() throws Exception {
         cluster.node("books", "", "a", "GET /books");
         var isDown = new AtomicBoolean(true);
-        var gateway = cluster.startGateway(failing(isDown), Map.of());
+        var gateway = cluster.startGateway(failing(_ -> isDown.get()), Map.of());
         cluster.ticker.awaitSleepers(2);
         assertThat(gateway.isReady()).isFalse();
         assertThat(ask(gateway, "GET /books")).isEqualTo("503");
@@ -151,13 +152,27 @@ class GatewayRoutesTest {
         assertThat(ask(gateway, "GET /books")).isEqualTo("a");
     }
 
-    private Registry failing(AtomicBoolean isDown) {
+    @Test
+    void oneServiceThatCannotBeLookedUpDoesNotHoldBackTheOthers() throws Exception {
+        cluster.node("books", "", "a", "GET /books");
+        var gateway = cluster.startGateway(failing("loans"::equals), NAMED);
+
+        for (int i = 0; i < 3; i++) {
+            cluster.ticker.awaitSleepers(2);
+            cluster.ticker.advance(RegistryFollower.POLL);
+        }
+
+        await(gateway, "GET /books", "a");
+    }
+
+    /** The registry of the cluster; the condition takes the name of the service, or nothing. */
+    private Registry failing(Predicate<Object> isDown) {
         return (Registry)
                 Proxy.newProxyInstance(
                         Registry.class.getClassLoader(),
                         new Class<?>[] {Registry.class},
                         (_, method, arguments) -> {
-                            if (isDown.get()) {
+                            if (isDown.test(arguments == null ? "" : arguments[0])) {
                                 throw new Unreachable("the registry is down");
                             }
                             return method.invoke(cluster.registry, arguments);
