@@ -12,7 +12,7 @@ final class StatementSpans implements StatementListener {
     private static final int SQL_CHARS_MAX = 2000;
 
     /** Programs repeat few statements, and reading one costs more than recording it. */
-    private static final int DESCRIPTIONS_MAX = 256;
+    private static final int DESCRIPTIONS_MAX = 128;
 
     private final Dialect dialect;
     private final SpanRecorder recorder;

@@ -22,6 +22,9 @@ final class Sites {
     /** How many more there may be for the other methods of a target. */
     private static final int TARGETS_MAX = 50;
 
+    /** The same for calls, because a gateway calls every service. */
+    private static final int CALLED_TARGETS_MAX = 250;
+
     private final Map<Site.Key, Site> sites = new ConcurrentHashMap<>();
     private final Predicate<String> isOutside;
     private final AtomicIntegerArray counts = new AtomicIntegerArray(Span.Kind.values().length);
@@ -41,10 +44,11 @@ final class Sites {
             return site;
         }
         var kind = key.kind();
+        int targetsMax = kind == Span.Kind.CALL ? CALLED_TARGETS_MAX : TARGETS_MAX;
         site =
                 within(
                         new Site.Key(kind, key.service(), OTHER, key.target(), ""),
-                        SITES_MAX + TARGETS_MAX);
+                        SITES_MAX + targetsMax);
         if (site == null) {
             site = always(new Site.Key(kind, OTHER, OTHER, OTHER, ""));
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * <p>Every part goes into a ring of recent ones. There is a ring for each range of sizes, which
  * bounds the bytes without counting them. Failed, refused and slow parts are also kept by group,
  * and so are the other parts of their traces, here and on the nodes that they called. All limits
- * add up to 11.5 MB, with two bytes for each character.
+ * add up to 10 MB, with two bytes for each character.
  */
 final class SpanStore {
 
@@ -38,10 +38,10 @@ final class SpanStore {
         new RecentParts(64, 16 << 10),
         new RecentParts(16, TracePart.BYTES_MAX)
     };
-    private final KeptParts notable = new KeptParts(3 << 20, GROUP_PARTS_MAX);
+    private final KeptParts notable = new KeptParts(2 << 20, GROUP_PARTS_MAX);
 
     // Apart, because any client can ask to keep a trace.
-    private final KeptParts related = new KeptParts(3 << 19, 4 * GROUP_PARTS_MAX);
+    private final KeptParts related = new KeptParts(1 << 20, 4 * GROUP_PARTS_MAX);
     private final KeptParts viewed = new KeptParts(1 << 20, Integer.MAX_VALUE);
 
     private final KeepRequests keepRequests = new KeepRequests();

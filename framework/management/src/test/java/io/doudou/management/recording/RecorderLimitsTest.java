@@ -106,7 +106,7 @@ class RecorderLimitsTest {
 
         var parts = recorder.store().all();
         assertThat(parts).allMatch(part -> part.bytes() <= TracePart.BYTES_MAX);
-        assertThat(parts.stream().mapToInt(TracePart::bytes).sum()).isLessThan(10 << 20);
+        assertThat(parts.stream().mapToInt(TracePart::bytes).sum()).isLessThan(8 << 20);
         assertThat(recorder.sites().all()).hasSizeLessThan(runs);
         assertThat(Edges.of(recorder).stream().mapToLong(edge -> edge.traffic().count()).sum())
                 .isEqualTo(runs);
