@@ -77,6 +77,15 @@ class PublicToolsTest {
             assertThat(agent.attempt("shop_shelf", "{'name':'" + name + "'}").body())
                     .doesNotContain("no tool", "10 null");
         }
+        var watched =
+                "{'name':'shop_count','arguments':{'from':1,'to':2},'_meta':{'progressToken':1}}";
+        assertThat(
+                        agent.post(
+                                        "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':"
+                                                + watched
+                                                + "}")
+                                .body())
+                .contains("\"progress\":2", "[1,2]");
         assertThat(agent.send("GET", "").statusCode()).isEqualTo(405);
         assertThat(agent.with("Origin", "https://other.example").list().statusCode())
                 .isEqualTo(403);

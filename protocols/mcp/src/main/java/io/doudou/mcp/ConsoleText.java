@@ -123,7 +123,7 @@ final class ConsoleText {
         return "%s: %s %sms%s%s"
                 .formatted(
                         value(span, "service"),
-                        value(span, "name"),
+                        value(span, span.has("route") ? "route" : "name"),
                         value(span, "duration"),
                         failed,
                         fields(span, "status", "error"));

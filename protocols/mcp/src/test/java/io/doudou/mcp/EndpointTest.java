@@ -3,10 +3,15 @@ package io.doudou.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.app.Application;
 import io.doudou.codec.tree.Json;
 import io.doudou.http.FieldList;
 import io.doudou.http.HttpOptions;
+import io.doudou.http.Response;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 import io.doudou.testkit.TokenIssuer;
 
@@ -16,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -226,6 +232,41 @@ class EndpointTest {
                                 .headers()
                                 .map())
                 .doesNotContainKey("mcp-session-id");
+    }
+
+    @Test
+    void twoToolsWithOneNameStopTheStart() {
+        var document =
+                "[{'javaMethod':'whoami','method':'GET','path':'/twin','definition':{'name':'whoami'}}]";
+        var twin =
+                Routes.of("twin", Workshop.class)
+                        .route(Route.of("Twin", "GET", "/twin", _ -> Response.noContent()));
+
+        try (var clashing =
+                Agent.application()
+                        .serve(MemoryWorkshop.routes())
+                        .serve(withTools(twin, document))) {
+            assertThatThrownBy(clashing::start)
+                    .hasMessageContaining(
+                            "the tool whoami of Workshop has the name of another tool");
+        }
+    }
+
+    @Test
+    void aDocumentThatAnEarlierBuildLeftBehindOffersNothing() {
+        var document =
+                "[{'javaMethod':'lockedShelf','method':'GET','path':'/shelves/locked','definition':{'name':'old'}}]";
+
+        try (var stale =
+                Agent.application().serve(withTools(MemoryWorkshop.routes(), document)).start()) {
+            assertThat(Agent.of(stale).names()).isEmpty();
+        }
+    }
+
+    private static Routes withTools(Routes routes, String document) {
+        var bytes = Agent.json(document).compact().getBytes(UTF_8);
+        return routes.documented(
+                name -> name.endsWith(".tools.json") ? new ByteArrayInputStream(bytes) : null);
     }
 
     @Test

@@ -102,6 +102,11 @@ public final class MemoryWorkshop implements Workshop {
     }
 
     @Override
+    public Source<String> listen() {
+        return Source.from(_ -> hang());
+    }
+
+    @Override
     public Download catalog(int lines) {
         return Download.of("all parts.csv", "text/csv", "1,bolt\n".repeat(lines).getBytes(UTF_8));
     }

@@ -248,6 +248,24 @@ class ToolCallsTest {
                                 .matches(".*\"id\":7,\"result\".*Error 504 .*\"isError\":true.*"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            value = {"{}", "{'progressToken':1}"})
+    void aSilentStreamEndsAtItsDeadlineWithAResult(String meta) {
+        var message =
+                "{'jsonrpc':'2.0','id':7,'method':'tools/call','params':{'name':'listen','_meta':"
+                        + meta
+                        + "}}";
+        var hurried = agent.with("X-Request-Timeout", "200");
+
+        Eventually.eventually(
+                () ->
+                        hurried.post(message)
+                                .body()
+                                .matches("(?s).*\"id\":7,\"result\".*Error 504 .*"));
+    }
+
     @Test
     void aCallContinuesTheTraceOfItsMessage() {
         var trace = "4bf92f3577b34da6a3ce929d0e0e4736";

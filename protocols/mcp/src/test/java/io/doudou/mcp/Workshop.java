@@ -118,6 +118,11 @@ public interface Workshop {
     @Post("/hang")
     void hang() throws InterruptedException;
 
+    /** Never has a value. */
+    @Tool
+    @Get("/silence")
+    Source<String> listen();
+
     /** Returns a file. */
     @Tool
     @Public

@@ -89,6 +89,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         var annotations = new LinkedHashSet<TypeElement>(found);
         annotations.removeIf(type -> type.getKind() != ElementKind.ANNOTATION_TYPE);
         MisplacedAccessRules.warn(annotations, round, processingEnv.getMessager());
+        MisplacedTools.report(annotations, round, processingEnv.getMessager());
         try {
             var options = ProcessorOptions.read(processingEnv.getOptions());
             for (var type : typesOf(annotations, round)) {

@@ -20,7 +20,6 @@ final class MisplacedAccessRules {
     private static final Set<String> SECURITY_ANNOTATIONS =
             Set.of(
                     "io.doudou.service.Authenticated",
-                    "io.doudou.service.Tool",
                     "io.doudou.service.Public",
                     "jakarta.annotation.security.DenyAll",
                     "jakarta.annotation.security.PermitAll",

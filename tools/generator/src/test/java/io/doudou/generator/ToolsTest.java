@@ -46,6 +46,16 @@ class ToolsTest {
     }
 
     @Test
+    void aMarkOnAMethodWithoutARouteIsReported() throws IOException {
+        var members =
+                "String getName(); @Tool default void help() {} class Own { @Tool void run() {} }";
+
+        assertThat(compile("misplaced", members).errors())
+                .hasSize(2)
+                .allMatch(error -> error.contains("this method has no route"));
+    }
+
+    @Test
     void aMarkAddsOneDocumentAndChangesNoCode() throws IOException {
         var plain = compile("plain", "/** Doc. */ String getName(long id);");
         var marked = compile("marked", "/** Doc. */ @Tool String getName(long id);");
