@@ -4,8 +4,10 @@ import library.catalog.Book;
 import library.catalog.NewBook;
 
 import org.jspecify.annotations.Nullable;
+import org.mapstruct.BeanMapping;
 import org.mapstruct.Mapper;
 import org.mapstruct.Mapping;
+import org.mapstruct.ReportingPolicy;
 import org.mapstruct.factory.Mappers;
 
 import java.util.Optional;
@@ -17,6 +19,8 @@ interface BookMapper {
 
     Book shown(StoredBook book);
 
+    // MapStruct would take Lombok's methods `with...` for properties that are not mapped.
+    @BeanMapping(unmappedTargetPolicy = ReportingPolicy.IGNORE)
     @Mapping(target = "id", constant = "0L")
     @Mapping(target = "onLoan", constant = "0")
     @Mapping(target = "hasCover", constant = "false")
