@@ -162,21 +162,24 @@ public final class RepositoryBuild {
             dependents(outdated.stream().filter(it -> !isCurrent(it)).toList())
                     .forEach(Build::invalidate);
         }
-        try (var step =
-                terminal.step(compile ? building(outdated) : "Asking Maven for the libraries")) {
+        var title = compile ? building(outdated) : "Asking Maven for the libraries";
+        var outcome = runMaven(title, modules, compile);
+        if (compile) {
+            compiled.addAll(modules);
+            outcome.failed().forEach(compiled::remove);
+        }
+        fail(outcome.failed(), outcome.errors());
+        readLibraries(modules);
+    }
+
+    private Reactor.Outcome runMaven(String title, List<Module> modules, boolean compile) {
+        try (var step = terminal.step(title)) {
             var outcome = reactor.run(modules, compile);
-            if (compile) {
-                compiled.addAll(modules);
-                outcome.failed().forEach(compiled::remove);
-            }
             if (outcome.failed().isEmpty()) {
                 step.done();
-            } else {
-                step.close();
-                fail(outcome.failed(), outcome.errors());
             }
+            return outcome;
         }
-        readLibraries(modules);
     }
 
     private String building(List<Module> modules) {
