@@ -195,7 +195,8 @@ public final class Javac implements AutoCloseable {
     }
 
     private List<Processor> processors() {
-        return loaders.stream().flatMap(loader -> ServiceLoader.load(Processor.class, loader).stream())
+        return loaders.stream()
+                .flatMap(loader -> ServiceLoader.load(Processor.class, loader).stream())
                 .map(ServiceLoader.Provider::get)
                 .toList();
     }

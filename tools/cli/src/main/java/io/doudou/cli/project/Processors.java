@@ -75,7 +75,8 @@ record Processors(Module module, List<Coordinates> paths) {
 
     private static String resolved(String text, Map<String, String> properties) {
         return PROPERTY.matcher(text)
-                .replaceAll(it -> Matcher.quoteReplacement(properties.getOrDefault(it.group(1), "?")));
+                .replaceAll(
+                        it -> Matcher.quoteReplacement(properties.getOrDefault(it.group(1), "?")));
     }
 
     private Path folder() {

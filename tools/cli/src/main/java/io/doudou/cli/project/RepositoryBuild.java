@@ -147,7 +147,10 @@ public final class RepositoryBuild {
         var modules = new ArrayList<>(repository.whole().modules());
         modules.addFirst(repository.lineage(module).getFirst());
         var root = repository.whole().root();
-        return new Build(new Project(root, modules, root), libraries, compilers.of(repository.lineage(module)).orElseThrow());
+        return new Build(
+                new Project(root, modules, root),
+                libraries,
+                compilers.of(repository.lineage(module)).orElseThrow());
     }
 
     private void fail(List<Module> modules, List<String> messages) {

@@ -18,13 +18,15 @@ final class AddressTable {
     }
 
     /**
-     * Prints the table unless it is the same as the last. It is printed at once, so that no log line divides it.
+     * Prints the table unless it is the same as the last. It is printed at once, so that no log
+     * line divides it.
      *
      * @param nodes the address of each node, or why it has none
      * @param entrances the addresses for people, by their titles
      * @param clusterOptions with which {@code doudou cluster} reaches the nodes
      */
-    synchronized void print(Map<String, String> nodes, Map<String, String> entrances, String clusterOptions) {
+    synchronized void print(
+            Map<String, String> nodes, Map<String, String> entrances, String clusterOptions) {
         int width =
                 Stream.concat(nodes.keySet().stream(), entrances.keySet().stream())
                         .mapToInt(String::length)

@@ -24,7 +24,11 @@ final class ClusterSettings {
 
     /** What a {@code .env} file says of its service, and a gateway that reads it must not take. */
     private static final List<String> OF_SERVICE =
-            List.of("GDD_SERVICE_NAME", "GDD_SERVICE_VERSION", "GDD_ROUTE_ROOT_PATH", "GDD_MCP_CONSOLE");
+            List.of(
+                    "GDD_SERVICE_NAME",
+                    "GDD_SERVICE_VERSION",
+                    "GDD_ROUTE_ROOT_PATH",
+                    "GDD_MCP_CONSOLE");
 
     private static final List<String> STATIC_FOLDERS = List.of("web", "public", "static");
 
@@ -107,7 +111,8 @@ final class ClusterSettings {
         variables.put("GDD_MCP_PATH", own.text("GDD_MCP_PATH").orElse(TOOLS_PATH));
         var files = own.text(GatewayOptions.STATIC.key()).orElseGet(this::usualStaticFolder);
         variables.put(
-                GatewayOptions.STATIC.key(), files.isBlank() ? "" : folder.resolve(files).toString());
+                GatewayOptions.STATIC.key(),
+                files.isBlank() ? "" : folder.resolve(files).toString());
         return variables;
     }
 

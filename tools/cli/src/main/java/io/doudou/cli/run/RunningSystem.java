@@ -2,17 +2,15 @@ package io.doudou.cli.run;
 
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.live.LiveCommand;
+import io.doudou.cli.project.Compilers;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
-import io.doudou.cli.project.Compilers;
 import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Reactor;
-import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.RepositoryBuild;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.cli.watch.Changes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /** Builds and runs the services of a folder, and follows their files. One thread uses it. */
 public final class RunningSystem implements AutoCloseable {
@@ -38,7 +35,7 @@ public final class RunningSystem implements AutoCloseable {
     private final RunOptions options;
     private final Shell shell;
     private final Terminal terminal;
-    
+
     /** Locked while it compiles. */
     private final Compilers compilers;
 
@@ -47,7 +44,8 @@ public final class RunningSystem implements AutoCloseable {
     private final BlockingQueue<Map<String, String>> firstAddresses = new ArrayBlockingQueue<>(1);
     private final Path work;
     private final CodeCopies copies;
-    private final Thread warmUp = Thread.ofPlatform().daemon().name("warm-up").unstarted(this::warmUp);
+    private final Thread warmUp =
+            Thread.ofPlatform().daemon().name("warm-up").unstarted(this::warmUp);
     private final AtomicBoolean isWarm = new AtomicBoolean();
 
     /** The libraries of each service in its last good build, which a wrong POM does not change. */
@@ -188,7 +186,9 @@ public final class RunningSystem implements AutoCloseable {
                     planAgain();
                     watched.follow(plan);
                 }
-                files.stream().filter(Plan::isSettingsFile).forEach(it -> settingsChanged(parts, it));
+                files.stream()
+                        .filter(Plan::isSettingsFile)
+                        .forEach(it -> settingsChanged(parts, it));
                 update(parts, hasNewPom ? plan.services() : plan.affectedBy(files));
             } catch (Failure failure) {
                 terminal.failure(failure.message());
