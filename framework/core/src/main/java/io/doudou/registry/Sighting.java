@@ -52,9 +52,18 @@ public record Sighting(
         details = Map.copyOf(details);
     }
 
-    /** The names of all its services. */
+    /** The names of all its services, without those under which the HTTP broker subscribes. */
     public List<String> services() {
-        return details.getOrDefault(SERVICES, service).lines().toList();
+        return details.getOrDefault(SERVICES, service)
+                .lines()
+                .filter(name -> !isSubscription(name))
+                .toList();
+    }
+
+    private static boolean isSubscription(String name) {
+        return name.startsWith("topic:")
+                || name.equals("micro.http.broker")
+                || name.equals("go.micro.http.broker");
     }
 
     /** Whether a node is alive. */

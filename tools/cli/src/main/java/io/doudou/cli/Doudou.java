@@ -142,6 +142,7 @@ public final class Doudou implements Runnable {
                 .addSubcommand(new Add(context))
                 .addSubcommand(cluster)
                 .addSubcommand(events)
+                .addSubcommand(new Trace(context))
                 .addSubcommand(ddl)
                 .addSubcommand(new Name(context))
                 .addSubcommand(new Demo(context))

@@ -6,7 +6,7 @@ import java.util.List;
 /** Measures what the console costs. {@code --only} selects parts. */
 final class ConsoleBench {
 
-    private static final List<String> PARTS = List.of("cpu", "memory");
+    private static final List<String> PARTS = List.of("cpu", "memory", "page");
 
     private ConsoleBench() {}
 
@@ -19,6 +19,9 @@ final class ConsoleBench {
         }
         if (parts.contains("memory")) {
             cost.memory();
+        }
+        if (parts.contains("page")) {
+            new ConsolePageTime(Plan.of(arguments), report).measure();
         }
         report.end(arguments);
     }

@@ -44,6 +44,7 @@ final class Main {
             case "heavy" -> heavy(rest);
             case "limited" -> limited(rest);
             case "console-flood" -> ConsoleFlood.serve(rest);
+            case "console-nodes" -> ConsolePageTime.serve(rest);
             case "busy" -> BusyCores.compute();
             case "feed" -> Application.from(rest).serve(FeedRoutes.of(new Ticks())).run();
             case "lonely" -> RpcBench.runMulticast(Arrays.asList(rest));

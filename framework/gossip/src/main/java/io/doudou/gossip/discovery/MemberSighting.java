@@ -81,8 +81,10 @@ public final class MemberSighting {
         if (names.size() > 1 || (node.service().isEmpty() && !names.isEmpty())) {
             details.put(Sighting.SERVICES, String.join("\n", names));
         }
-        var versions = services.stream().map(Service::version).distinct().toList();
-        put(details, Sighting.VERSION, versions.size() == 1 ? versions.getFirst() : "");
+        services.stream()
+                .filter(each -> each.name().equals(node.service()))
+                .findFirst()
+                .ifPresent(first -> put(details, Sighting.VERSION, first.version()));
         services.stream()
                 .flatMap(service -> service.nodes().stream())
                 .map(offered -> offered.metadata().getOrDefault(Sighting.PAGES_PORT, ""))

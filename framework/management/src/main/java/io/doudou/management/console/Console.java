@@ -100,13 +100,7 @@ public final class Console {
         input.throwIfInvalid();
         var question = question(Kind.SETTINGS, Json.object(), request);
         // Others may reach this node and not its peers, whose settings it must not hand out.
-        var all =
-                peers.askAll(
-                        question,
-                        peer ->
-                                question.isTrusted()
-                                        && (service.isEmpty()
-                                                || peer.services().contains(service)));
+        var all = peers.askAll(question, _ -> question.isTrusted());
         var chosen = service.isEmpty() ? all : all.of(service);
         return page(SettingsView.of(chosen), chosen, request);
     }
@@ -239,10 +233,15 @@ public final class Console {
         return nodes.answers().stream().filter(each -> each.node().equals(id)).findFirst();
     }
 
-    /** The nodes that the registry lists for a service, and that say so themselves. */
+    /** The nodes that say that they have a service, and those listed for it that do not answer. */
     private Gathered nodesOf(String service, Request request) throws InterruptedException {
         var about = question(Kind.ABOUT, Json.object(), request);
         var nodes = peers.askAll(about, peer -> peer.services().contains(service)).of(service);
+        if (nodes.missing().isEmpty()
+                && nodes.answers().stream().noneMatch(it -> it.peer().isPresent())) {
+            // No registry lists the name of a program that only receives events or runs jobs.
+            nodes = peers.askAll(about).of(service);
+        }
         if (nodes.isEmpty()) {
             throw unknown("No node offers this service.", nodes);
         }

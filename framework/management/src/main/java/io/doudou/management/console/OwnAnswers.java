@@ -18,9 +18,6 @@ import java.util.Optional;
 /** Answers a question for this node alone. The caller has checked the rights. Thread-safe. */
 final class OwnAnswers {
 
-    /** The id of a node that is in no registry. */
-    private static final String UNREGISTERED = "this node";
-
     private static final System.Logger LOG = System.getLogger(OwnAnswers.class.getName());
 
     private final Surface.Mounted application;
@@ -39,9 +36,11 @@ final class OwnAnswers {
         this.levels = application.logLevels().map(each -> new TemporaryLevels(each, ticker));
     }
 
-    /** The id of this node. */
+    /** The id of this node; if it registers no service, it has no address to go by. */
     String node() {
-        return registered().map(it -> Peer.id(it.address()).orElse(it.id())).orElse(UNREGISTERED);
+        return registered()
+                .map(it -> Peer.id(it.address()).orElse(it.id()))
+                .orElseGet(() -> "node-" + tickets.instance().substring(0, 8));
     }
 
     private Optional<Node> registered() {

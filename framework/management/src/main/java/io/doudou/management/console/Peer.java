@@ -32,31 +32,45 @@ record Peer(
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
 
     /**
-     * The processes that offer a service: nodes at one host and port are one process. A node that
-     * has left is not missed, and neither is a dead one whose address is in use again.
+     * The processes that offer a service or subscribe with the HTTP broker: nodes at one host and
+     * port are one process. A node that has left is not missed, and neither is a dead one whose
+     * address is in use again.
+     *
+     * @param scheme that of subscribers, which register only a host and a port
      */
-    static List<Peer> of(List<Sighting> sightings) {
+    static List<Peer> of(List<Sighting> sightings, String scheme) {
         var byId = new TreeMap<String, Peer>();
         for (var seen : sightings) {
-            var peer = of(seen);
-            if (!peer.services.isEmpty() && seen.status() != Sighting.Status.LEFT) {
+            var isRegistered =
+                    !seen.service().isEmpty() || seen.details().containsKey(Sighting.SERVICES);
+            if (isRegistered && seen.status() != Sighting.Status.LEFT) {
+                var peer = of(seen, scheme);
                 byId.merge(peer.id, peer, Peer::with);
             }
         }
         return List.copyOf(byId.values());
     }
 
-    private static Peer of(Sighting seen) {
-        var base = base(seen.address());
+    private static Peer of(Sighting seen, String scheme) {
+        var isSubscriber = seen.services().isEmpty() && !seen.address().contains("://");
+        var address = isSubscriber ? scheme + "://" + seen.address() : seen.address();
+        var base = base(address);
         var port = seen.details().getOrDefault(Sighting.PAGES_PORT, "");
         var isPort = PORT.matcher(port).matches() && Integer.parseInt(port) <= PORT_MAX;
         return new Peer(
-                Untrusted.cut(id(seen.address()).orElse(seen.node()), Untrusted.NAME_CHARS_MAX),
-                Setting.withoutLogins(seen.address()),
+                Untrusted.cut(id(address).orElse(seen.node()), Untrusted.NAME_CHARS_MAX),
+                Setting.withoutLogins(address),
                 isPort ? base.map(uri -> at(uri, uri.getHost(), Integer.parseInt(port))) : base,
                 seen.services(),
                 seen.status(),
-                seen.details());
+                isSubscriber ? withoutVersion(seen.details()) : seen.details());
+    }
+
+    /** A subscriber registers its queue as its version. */
+    private static Map<String, String> withoutVersion(Map<String, String> details) {
+        var others = new HashMap<>(details);
+        others.remove(Sighting.VERSION);
+        return others;
     }
 
     /** The id of the process at an address; empty if that is no base URL. */
@@ -94,8 +108,9 @@ record Peer(
         var names = Stream.concat(services.stream(), other.services.stream()).distinct().toList();
         var facts = new HashMap<>(other.details);
         facts.putAll(details);
-        var first = details.containsKey(Sighting.PAGES_PORT) ? this : other;
-        return new Peer(id, address, first.pages, names, status, facts);
+        var isMoreExact = other.details.containsKey(Sighting.PAGES_PORT) || services.isEmpty();
+        var exact = isMoreExact ? other : this;
+        return new Peer(id, exact.address, exact.pages, names, status, facts);
     }
 
     boolean isDead() {

@@ -2,6 +2,7 @@ package io.doudou.management.console;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Fault;
+import io.doudou.http.HttpOptions;
 import io.doudou.http.Surface;
 import io.doudou.management.ManagementOptions;
 import io.doudou.option.Settings;
@@ -66,7 +67,9 @@ final class Peers {
         this.own = own;
         this.ticker = ticker;
         this.timeout = settings.get(ManagementOptions.PEER_TIMEOUT);
-        this.registry = new Refreshed<>(() -> Peer.of(application.roster().sightings()), ticker);
+        var scheme = settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty() ? "http" : "https";
+        this.registry =
+                new Refreshed<>(() -> Peer.of(application.roster().sightings(), scheme), ticker);
     }
 
     /** Asks this node and all others. */

@@ -38,12 +38,12 @@ import java.util.stream.Stream;
 /**
  * The console of a gossip cluster with a password. {@code web} calls {@code orders}, whose process
  * also has {@code stock}, a root path and a port for its pages; that calls {@code billing}, which
- * has two nodes and fails.
+ * has two nodes and fails. {@code mailer} only subscribes.
  */
 @Timeout(300)
 class ClusterConsoleTest {
 
-    private static final System.Logger LOG = System.getLogger(ClusterConsoleTest.class.getName());
+    private static final System.Logger LOG = System.getLogger("com.shop");
     private static final Nodes NODES = new Nodes();
     private static final AtomicBoolean MAIL_FAILS = new AtomicBoolean(true);
     private static final AtomicInteger MAILS = new AtomicInteger();
@@ -58,10 +58,13 @@ class ClusterConsoleTest {
         web = NODES.member("GDD_CLIENT_RETRIES=0");
         web.serve(service("web", _ -> call(web, "orders"))).start();
         billing = billing("GDD_SERVICE_VERSION=1.0");
+        NODES.member("GDD_SERVICE_NAME=mailer", "GDD_BROKER=http")
+                .subscribe("shipped", _ -> {}, SubscriptionOptions.queue("notes"))
+                .start();
         otherBilling = billing("GDD_SERVICE_VERSION=1.1");
         orders =
                 NODES.member(
-                        "GDD_ROUTE_ROOT_PATH=/api",
+                        "GDD_ROUTE_ROOT_PATH=/api", "GDD_SERVICE_NAME=shop",
                         "GDD_MANAGE_PORT=" + FreePort.find(),
                         "GDD_CLIENT_RETRIES=0");
         orders.serve(service("orders", _ -> call(orders, "billing")))
@@ -74,7 +77,7 @@ class ClusterConsoleTest {
                 () ->
                         column(get("map"), "vertices", "name")
                                         .containsAll(List.of("stock", "usersvc"))
-                                && get("map").at("answered").text().equals("4"));
+                                && get("map").at("answered").text().equals("5"));
     }
 
     private static Application billing(String... settings) {
@@ -230,6 +233,88 @@ class ClusterConsoleTest {
         assertThat(MAILS).hasValue(1);
         assertThat(get("dead-letters?node=127.0.0.1:1" + queue).at("code").text())
                 .isEqualTo("console.unknown");
+    }
+
+    @Test
+    void aFailureThreeServicesAwayIsTheCauseOfItsTrace() throws Exception {
+        eventually(() -> send(orders, "GET /api/orders").status() == 500 && column(get("traces"), "traces", "errorService").contains("billing"));
+        assertThat(send(web, "GET /web", "X-Request-ID: order-7").status()).isGreaterThan(499);
+        eventually(() -> get("trace?id=order-7").at("spans").elements().size() == 5);
+        var trace = get("trace?id=order-7");
+        assertThat(column(trace, "spans", "service"))
+                .containsExactly("web", "web", "orders", "orders", "billing");
+        assertThat(trace.at("gaps").elements()).isEmpty();
+        assertThat(trace.at("cause", "message").text())
+                .contains("billing: GET /billing failed", "the card has expired");
+        assertThat(column(row(trace, "spans", "cause", "true"), "logs", "message"))
+                .contains("charging the card");
+
+        var traceId = trace.at("traceId").text();
+        assertThat(column(get("trace?id=" + traceId), "spans", "spanId")).isEqualTo(column(trace, "spans", "spanId"));
+        for (var search :
+                List.of(
+                        "kind=failed",
+                        "kind=slow&status=5xx",
+                        "id=order-7",
+                        "route=/billing",
+                        "service=orders",
+                        "from=service:orders&to=service:billing")) {
+            assertThat(column(get("traces?" + search), "traces", "traceId"))
+                    .as(search)
+                    .containsOnlyOnce(traceId);
+        }
+        assertThat(get("traces?from=service:web&to=service:billing").at("traces").elements())
+                .isEmpty();
+        var listed = row(get("traces?kind=failed"), "traces", "traceId", traceId);
+        assertThat(List.of(listed.at("service").text(), listed.at("errorService").text()))
+                .containsExactly("web", "billing");
+    }
+
+    @Test
+    void edgesAndMethodsHaveTheirErrorsAndCallers() throws Exception {
+        eventually(
+                () ->
+                        send(web, "GET /web").status() > 499
+                                && row(get("map"), "edges", "to", "service:orders").has("p99"));
+        eventually(
+                () ->
+                        send(web, "GET /web").status() > 499
+                                && row(
+                                                row(
+                                                        get("service?name=billing"),
+                                                        "methods",
+                                                        "route",
+                                                        "GET /billing"),
+                                                "callers",
+                                                "from",
+                                                "service:orders")
+                                        .at("errorShare")
+                                        .text()
+                                        .equals("1"));
+        assertThat(row(get("map"), "edges", "from", "topic:paid").at("to").text())
+                .isEqualTo("service:billing");
+    }
+
+    @Test
+    void aProgramThatOnlySubscribesIsFoundByItsSubscription() throws Exception {
+        var map = get("map");
+        assertThat(row(map, "edges", "from", "topic:shipped").at("to").text())
+                .isEqualTo("service:mailer");
+        assertThat(column(map, "vertices", "name"))
+                .noneMatch(name -> name.matches("topic:.*|.*broker"));
+        assertThat(column(get("service?name=mailer"), "queues", "topic"))
+                .containsExactly("shipped");
+        assertThat(
+                        put("log-level?service=mailer&logger=console.test&level=")
+                                .at("changed")
+                                .elements())
+                .hasSize(1);
+    }
+
+    @Test
+    void jobsAreListedWithTheirNode() throws Exception {
+        var job = row(get("service?name=shop"), "jobs", "name", "cleanup");
+        assertThat(job.at("node").text()).isEqualTo(id(orders));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.doudou.management.console.Nodes.PASSWORD;
 import static io.doudou.management.console.Nodes.id;
 import static io.doudou.management.console.Nodes.send;
 import static io.doudou.management.console.Nodes.service;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +13,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.tree.Json;
+import io.doudou.fault.Unreachable;
 import io.doudou.health.Check;
 
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,12 +56,20 @@ class ConsoleAccessTest {
     @BeforeAll
     static void start() {
         open = NODES.alone("GDD_CORS_ORIGINS=*", "GDD_HTTP_TRUSTED_PROXIES=127.0.0.1");
+        open.subscribe(
+                "orders",
+                _ -> receive(),
+                SubscriptionOptions.queue("billing").outage(Duration.ofHours(1)));
         open.serve(service("shop")).check(Check.ping("db", ConsoleAccessTest::fail)).start();
         closed = NODES.alone(PASSWORD).serve(service("shop")).start();
     }
 
     private static void fail() {
         throw new IllegalStateException("no row of ada@example.com");
+    }
+
+    private static void receive() {
+        throw new Unreachable("no mailbox for bob@example.com");
     }
 
     @AfterAll
@@ -155,6 +168,26 @@ class ConsoleAccessTest {
                         "Origin: https://console.example",
                         "Sec-Fetch-Site: same-origin");
         assertThat(response.json().at("changed")).hasToString("[" + id(closed) + "]");
+    }
+
+    @Test
+    void theEarlierPagesHideWhatAReceiverThrew() throws Exception {
+        open.broker().publish("orders", Message.of("tea"));
+        for (var page : List.of("GET /go-doudou/queues", "GET /health")) {
+            eventually(() -> send(open, page).json().compact().contains("bob@"));
+            assertThat(send(open, page, "X-Forwarded-For: 203.0.113.9").json().compact())
+                    .doesNotContain("bob@");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PUT /go-doudou/log-level?logger=access.test&level=",
+                "GET /go-doudou/dead-letters?queue=billing"
+            })
+    void theEarlierPagesRefuseANameThatWasRebound(String line) throws Exception {
+        assertThat(send(open, line, "Host: rebound.example").status()).isEqualTo(403);
     }
 
     @Test

@@ -97,7 +97,8 @@ class WaterfallTest {
                                                 "s",
                                                 "http://127.0.0.1:1",
                                                 Sighting.Status.DEAD,
-                                                Map.of())))
+                                                Map.of())),
+                                "http")
                         .getFirst();
         var trace =
                 trace(

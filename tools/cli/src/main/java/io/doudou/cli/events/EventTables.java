@@ -66,7 +66,8 @@ public final class EventTables {
         }
     }
 
-    private static String seconds(String time) {
+    /** A time without its fraction of a second. */
+    public static String seconds(String time) {
         return time.replaceFirst("\\.\\d+Z$", "Z");
     }
 
@@ -76,14 +77,16 @@ public final class EventTables {
                 .toList();
     }
 
-    private static String cell(String text) {
+    /** Printable, not too long and not empty. */
+    public static String cell(String text) {
         var isLong = text.length() > CELL_CHARS_MAX;
         return text.isEmpty()
                 ? "-"
                 : Printable.of(isLong ? text.substring(0, CELL_CHARS_MAX) + "..." : text);
     }
 
-    private static void table(List<String> titles, List<List<String>> rows, Terminal terminal) {
+    /** Prints rows in columns; their cells must be printable. */
+    public static void table(List<String> titles, List<List<String>> rows, Terminal terminal) {
         var all = new ArrayList<>(rows);
         all.add(titles);
         var widths =

@@ -48,6 +48,7 @@ public final class ManagementClient {
         var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         try (var client = builder.connectTimeout(CONNECT_TIMEOUT).build()) {
             return read(
+                    path,
                     client.send(
                             request(method, path, query), HttpResponse.BodyHandlers.ofString()));
         } catch (IOException silent) {
@@ -85,7 +86,7 @@ public final class ManagementClient {
         }
     }
 
-    private Json read(HttpResponse<String> response) {
+    private Json read(String path, HttpResponse<String> response) {
         var body = parse(response.body());
         var status = response.statusCode();
         if (status == 200 && !body.isNull()) {
@@ -97,12 +98,15 @@ public final class ManagementClient {
                     List.of("Set GDD_MANAGE_USER and GDD_MANAGE_PASS, or DOUDOU_TOKEN."));
         }
         var detail = Printable.of(body.at("detail").text());
-        if (body.at("code").text().startsWith("events.")) {
+        if (body.at("code").text().matches("(events|console)\\..*")) {
             throw new Failure(detail);
         }
         if (status == 200 || status == 404) {
             throw new Failure(
-                    "the program at " + address + " does not show its queues",
+                    "the program at "
+                            + address
+                            + " does not show its "
+                            + (path.startsWith("/api/") ? "traces" : "queues"),
                     List.of(
                             "It needs GDD_MANAGE_ENABLE=true; with GDD_MANAGE_PORT, ask that"
                                     + " port."));

@@ -1,0 +1,5 @@
+/** Prints the traces of a running system. */
+@NullMarked
+package io.doudou.cli.trace;
+
+import org.jspecify.annotations.NullMarked;
