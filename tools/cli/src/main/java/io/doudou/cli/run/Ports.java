@@ -4,6 +4,7 @@ import io.doudou.cli.project.Failure;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
@@ -91,7 +92,7 @@ final class Ports implements AutoCloseable {
     private static ServerSocket listen(int port) throws IOException {
         var socket = new ServerSocket();
         try {
-            socket.bind(new InetSocketAddress(HOST, port));
+            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(HOST), port));
             return socket;
         } catch (IOException taken) {
             socket.close();
@@ -108,7 +109,7 @@ final class Ports implements AutoCloseable {
     }
 
     private static boolean isFreeForGossip(int port) {
-        try (var _ = new DatagramSocket(new InetSocketAddress(HOST, port))) {
+        try (var _ = new DatagramSocket(new InetSocketAddress(InetAddress.ofLiteral(HOST), port))) {
             return isFree(port);
         } catch (IOException taken) {
             return false;
