@@ -129,6 +129,9 @@
     <prometheus.version>1.9.0</prometheus.version>
     <opentelemetry.version>1.65.0</opentelemetry.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
+    <dagre.version>0.8.4</dagre.version>
+    <lodash.version>4.17.21</lodash.version>
+    <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -616,6 +619,21 @@
         <groupId>org.webjars</groupId>
         <artifactId>swagger-ui</artifactId>
         <version>${swagger-ui.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>dagre</artifactId>
+        <version>${dagre.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lodash</artifactId>
+        <version>${lodash.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
       </dependency>
 
       <dependency>

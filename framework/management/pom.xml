@@ -47,7 +47,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Three files of the viewer, and not the 4.7 MB of its jar, travel with each service. -->
+        <!-- Only the files that the pages load, and their licenses, travel with each service; not the jars. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -66,6 +66,48 @@
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       <pattern>^.*/swagger-ui/[^/]+/</pattern>
                       <replacement>io/doudou/management/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>dagre</artifactId>
+                  <includes>**/dist/dagre.min.js,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/dist/.*\.</pattern>
+                      <replacement>io/doudou/management/ui/dagre.</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/LICENSE$</pattern>
+                      <replacement>META-INF/licenses/dagre.txt</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <!-- dagre's script contains parts of lodash, but not their license. -->
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>lodash</artifactId>
+                  <includes>**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/LICENSE$</pattern>
+                      <replacement>META-INF/licenses/lodash.txt</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>uplot</artifactId>
+                  <includes>**/dist/uPlot.iife.min.js,**/dist/uPlot.min.css,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/dist/.*\.</pattern>
+                      <replacement>io/doudou/management/ui/uplot.</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/LICENSE$</pattern>
+                      <replacement>META-INF/licenses/uplot.txt</replacement>
                     </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                   </fileMappers>
                 </artifactItem>

@@ -3,6 +3,7 @@ package io.doudou.management;
 /** The management pages, in the order of their routes. */
 enum Page {
     INDEX("GetIndex", "GET", "/"),
+    CONSOLE_FILE("GetConsoleFile", "GET", "/ui/{file}"),
     DOC("GetDoc", "GET", "/doc"),
     DOC_FILE("GetDocFile", "GET", "/doc/{file}"),
     OPENAPI("GetOpenAPI", "GET", "/openapi.json"),

@@ -59,18 +59,17 @@ final class PageHandlers {
 
     private Handler handler(Page page) {
         return switch (page) {
-            case INDEX -> Assets.page("index.html", title());
-            case DOC -> Assets.page("doc.html", title());
-            case DOC_FILE -> Assets::file;
+            case INDEX, REGISTRY, CONFIG -> Assets.console(title());
+            case CONSOLE_FILE -> Assets::consoleFile;
+            case DOC -> Assets.documentation(title());
+            case DOC_FILE -> Assets::documentationFile;
             case OPENAPI -> documents::version30;
             case OPENAPI_31 -> documents::version31;
             case SERVICES -> documents::services;
             case SERVICE_OPENAPI -> documents::ofService;
             case PROMETHEUS -> prometheus;
-            case REGISTRY -> Assets.page("registry.html", title());
             case REGISTRY_JSON -> registry::json;
             case REGISTRY_EVENTS -> registry::events;
-            case CONFIG -> Assets.page("config.html", title());
             case CONFIG_JSON -> new ConfigPage(application)::json;
             case LOG_LEVEL -> request -> logLevels.orElseThrow().show(request);
             case CHANGE_LOG_LEVEL -> this::changeLogLevel;

@@ -32,6 +32,7 @@ class ManagementTest {
                     "/",
                     "/doc",
                     "/doc/page.css",
+                    "/ui/main.js",
                     "/openapi.json",
                     "/services.json",
                     "/openapi/usersvc.json",
@@ -124,10 +125,49 @@ class ManagementTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Management.class", "..%2FManagement.class", "%2e%2e", "x", "index.html"})
+            strings = {
+                "Management.class",
+                "..%2FManagement.class",
+                "%2e%2e",
+                "x",
+                "x.js",
+                "console.html"
+            })
     void onlyNamedFilesAreServed(String name) throws Exception {
         try (var shop = new Shop(Shop.managed())) {
             assertThat(shop.get("/go-doudou/doc/" + name).statusCode()).isBetween(400, 404);
+            assertThat(shop.get("/go-doudou/ui/" + name).statusCode()).isBetween(400, 404);
+        }
+    }
+
+    @Test
+    void theConsoleAllowsNothingInlineAndNoOtherServer() throws Exception {
+        try (var shop = new Shop(Shop.managed())) {
+            var headers = shop.get("/go-doudou/").headers();
+            assertThat(headers.firstValue("Content-Security-Policy").orElseThrow())
+                    .contains("connect-src 'self';", "require-trusted-types-for 'script'")
+                    .doesNotContain("unsafe", "*");
+        }
+    }
+
+    @Test
+    void aBrowserKeepsAFileOnlyWhileItIsUnchanged() throws Exception {
+        try (var shop = new Shop(Shop.managed())) {
+            var headers = shop.get("/go-doudou/ui/main.js").headers();
+            var tag = headers.firstValue("ETag").orElseThrow();
+            assertThat(headers.firstValue("Cache-Control")).contains("no-cache");
+            assertThat(shop.get("/go-doudou/ui/main.js", "If-None-Match", tag).statusCode())
+                    .isEqualTo(304);
+            assertThat(shop.get("/go-doudou/ui/dom.js", "If-None-Match", tag).statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dagre", "lodash", "uplot"})
+    void theJarHasTheLicenseOfEachScriptOfTheConsole(String library) throws Exception {
+        try (var in = Assets.class.getResourceAsStream("/META-INF/licenses/" + library + ".txt")) {
+            assertThat(in).asString(UTF_8).contains("Permission is hereby granted");
         }
     }
 

@@ -132,10 +132,10 @@ class PagesTest {
     @Test
     void theRegistryPageHasNoEmptyColumnAndItsLinksLeadToPages() throws Exception {
         browser.open(base + "registry");
-        browser.await("document.querySelectorAll('#nodes tr').length > 0");
+        browser.await("document.querySelectorAll('#nodes tbody tr').length > 0");
         assertThat(browser.text()).contains("Service", "Status").doesNotContain("Built by");
-        var links = browser.eval("[...document.querySelectorAll('#nodes a')].join()").split(",");
-        for (var link : links) {
+        var links = browser.eval("[...document.querySelectorAll('#nodes a[target]')].join()");
+        for (var link : links.split(",")) {
             assertThat(shop.get(link.replace(shop.address(), "")).statusCode())
                     .as(link)
                     .isEqualTo(200);
@@ -148,7 +148,7 @@ class PagesTest {
         browser.resize(390, 844);
         for (var page : List.of("", "doc", "registry", "config")) {
             browser.open(base + page);
-            browser.await("document.querySelectorAll('.opblock, main tbody tr').length > 1");
+            browser.await("document.querySelectorAll('.opblock, .vertex, tbody tr').length > 1");
             assertThat(browser.eval("document.documentElement.scrollWidth <= innerWidth"))
                     .as(page)
                     .isEqualTo("true");
@@ -209,23 +209,34 @@ class PagesTest {
     }
 
     @Test
-    void theOverviewListsEveryOperationWithALinkToIt() throws Exception {
-        browser.open(base);
-        browser.await("document.querySelectorAll('#operations tr').length === 5");
-        assertThat(browser.text())
-                .contains("GET", "DELETE", "/users/{id}", "UserService", "Finds a user.");
-        browser.screenshot(PICTURES.resolve("overview.png"));
-        browser.click("#operations a");
-        browser.await("document.querySelectorAll('.opblock.is-open').length === 1");
+    void theMapOfOneProcessLeadsToTheMethodsAndDocumentationOfEachService() throws Exception {
+        try (var proxy = new PrefixStrippingProxy("/shop", shop.address())) {
+            browser.open(proxy.address() + "/api/go-doudou/");
+            browser.click("[data-key='service:usersvc']");
+            browser.click("#panel a[href='#/service/usersvc']");
+            browser.await("document.body.innerText.includes('/users/{id}')");
+            assertThat(browser.text()).contains("GET", "DELETE", "GetUser", "ordersvc");
+            browser.click("main a[href='doc']");
+            browser.await("document.querySelectorAll('.opblock').length === 5");
+            browser.click("#views a");
+            browser.await("document.querySelectorAll('.vertex.service').length === 2");
+        }
     }
 
     @Test
-    void theConfigurationPageMarksExplicitSettings() throws Exception {
+    void theConfigurationPageLeadsToTheSettingsWithChosenOnesFirst() throws Exception {
         browser.open(base + "config");
         browser.await("document.querySelectorAll('#options tr').length > 20");
-        assertThat(browser.eval("document.querySelectorAll('#options tr.chosen').length"))
-                .isEqualTo("4");
+        assertThat(browser.eval("location.href")).isEqualTo(base + "#/settings");
+        var chosen = "[...document.querySelectorAll('#options tr.chosen')]";
+        assertThat(browser.eval(chosen + ".map(row => row.rowIndex)")).isEqualTo("1,2,3,4");
         assertThat(browser.text()).contains("GDD_ROUTE_ROOT_PATH", "/api", "the program");
         browser.screenshot(PICTURES.resolve("config.png"));
+
+        for (var key : "/root_p".split("")) {
+            browser.press(key);
+        }
+        browser.await("document.querySelectorAll('#options tbody tr').length === 1");
+        browser.await("location.hash === '#/settings?filter=root_p'");
     }
 }

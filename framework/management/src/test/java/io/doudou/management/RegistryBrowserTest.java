@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The registry page in a real browser, which never reloads it. Screenshots are written to {@code
- * target/pages}.
+ * The console's view of the registry in a real browser, which never reloads it. Screenshots are
+ * written to {@code target/pages}.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,16 +54,16 @@ class RegistryBrowserTest {
         awaitRow("users-2", "up");
         browser.eval("window.neverReloaded = true");
         assertThat(browser.text())
-                .contains("No.", "Service", "Hostname", "Address", "Status", "Uptime")
+                .contains("Services", "Hostname", "Address", "Status", "Uptime")
                 .contains("Runtime", "Doudou", "Built by", "Built", "Note")
                 .contains("3 nodes · 3 up", "java 25.0.3", "{\"zone\":\"b\"}", "ada")
-                .contains("Own health score");
+                .doesNotContain("health score");
 
         view.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
         awaitRow("users-2", "suspect");
         awaitRow("users-1", "up");
         view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
-        browser.await("!!document.querySelector('#health .unwell')");
+        browser.await("document.body.innerText.includes('own health score is 2')");
         browser.screenshot(PICTURES.resolve("registry.png"));
         browser.preferDark(true);
         browser.screenshot(PICTURES.resolve("registry-dark.png"));
@@ -81,26 +81,19 @@ class RegistryBrowserTest {
         browser.resize(1280, 1400);
 
         view.remove("users-2");
-        browser.await("document.querySelectorAll('#nodes tr').length === 2");
+        browser.await("document.querySelectorAll('#nodes tbody tr').length === 2");
         assertThat(browser.eval("window.neverReloaded")).isEqualTo("true");
     }
 
     @Test
-    void aRowOpensTheDocumentationOfItsNode() throws Exception {
+    void aRowLinksToItsServiceAndToTheDocumentationOfItsNode() throws Exception {
         view.put(FakeRoster.node("linksvc", "link-1", Status.ALIVE));
         browser.open(pages.address() + "registry");
         awaitRow("link-1", "up");
-        assertThat(browser.eval("[...document.links].map(link => link.href).join(' ')"))
-                .contains("http://10.0.0.5:6060/api/go-doudou/doc");
-        browser.eval(
-                "(() => { window.opened = []; HTMLAnchorElement.prototype.click = function () {"
-                    + " window.opened.push([this.href, this.target, this.rel].join(' ')); } })()");
-        browser.eval(
-                "[...document.querySelectorAll('#nodes tr')]"
-                        + ".find(row => row.innerText.includes('link-1')).cells[1]"
-                        + ".dispatchEvent(new MouseEvent('click', {bubbles: true}))");
-        assertThat(browser.eval("window.opened.join()"))
-                .isEqualTo("http://10.0.0.5:6060/api/go-doudou/doc _blank noopener noreferrer");
+        var links = "[...document.links].map(link => [link.href, link.target, link.rel].join(' '))";
+        assertThat(browser.eval(links))
+                .contains("http://10.0.0.5:6060/api/go-doudou/doc _blank noopener noreferrer")
+                .contains("/go-doudou/#/service/linksvc");
         view.remove("link-1");
     }
 
@@ -135,21 +128,51 @@ class RegistryBrowserTest {
         try (var gone = new ManagementFixture(own, Ticker.system())) {
             browser.open(gone.address() + "registry");
             awaitRow("users-1", "up");
-            browser.await("document.getElementById('live').textContent === 'live'");
+            browser.await("document.getElementById('live').textContent === 'Live'");
             assertThat(browser.text()).contains("No cluster is joined");
             own.failWith("no connection to 10.0.0.9");
             browser.await("document.body.innerText.includes('no connection to 10.0.0.9')");
         }
-        browser.await("document.getElementById('live').textContent.includes('last known state')");
-        assertThat(browser.text()).contains("users-1");
+        browser.await("document.body.innerText.includes('This node does not respond')");
+        assertThat(browser.text()).contains("Offline", "last known state", "users-1");
+    }
+
+    @Test
+    void aLargeSystemIsListedAndTheMapShowsWhatIsSearchedFor() throws Exception {
+        var own = new FakeRoster();
+        var evil = "<img src=x onerror=window.evil=1>";
+        for (int i = 1; i <= 200; i++) {
+            // The console does not contact dead nodes.
+            var name = i == 200 ? evil : "svc-" + i;
+            own.put(
+                    new Sighting(
+                            name, "node-" + i, "http://127.0.0.1:" + i, Status.DEAD, Map.of()));
+        }
+        try (var large = new ManagementFixture(own, Ticker.system())) {
+            browser.open(large.address());
+            browser.await("document.body.innerText.includes('too many to read')");
+            assertThat(browser.text()).contains("200 nodes are missing");
+            browser.click("main a[href='#/services']");
+            browser.await("document.querySelectorAll('tbody tr').length === 200");
+            assertThat(browser.text()).contains(evil, "svc-199");
+
+            browser.open(large.address() + "#/map?filter=img");
+            browser.await("document.querySelectorAll('.vertex').length === 1");
+            browser.click(".vertex");
+            browser.click("#panel a.wide");
+            browser.await("document.querySelector('h1')?.innerText.includes('onerror')");
+            assertThat(browser.eval("document.querySelectorAll('main img, #banner img').length"))
+                    .isEqualTo("0");
+            assertThat(browser.eval("window.evil")).isEqualTo("undefined");
+        }
     }
 
     private void awaitRow(String node, String status) throws Exception {
         browser.await(
                 "[...document.querySelectorAll('#nodes tr')].some(row => row.innerText.includes('"
                         + node
-                        + "') && !!row.querySelector('.status."
+                        + "') && row.querySelector('.status')?.textContent === '"
                         + status
-                        + "'))");
+                        + "')");
     }
 }

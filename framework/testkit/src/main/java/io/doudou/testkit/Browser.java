@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +49,16 @@ public final class Browser implements AutoCloseable {
     /** The errors with which the browser ends a script when it replaces the page. */
     private static final Pattern NAVIGATED =
             Pattern.compile("target navigated|context was destroyed|Cannot find .*context");
+
+    private static final Map<String, Integer> KEY_CODES =
+            Map.of(
+                    "Tab", 9,
+                    "Enter", 13,
+                    "Escape", 27,
+                    "ArrowLeft", 37,
+                    "ArrowUp", 38,
+                    "ArrowRight", 39,
+                    "ArrowDown", 40);
 
     private final Ticker time = Ticker.system();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -148,6 +159,27 @@ public final class Browser implements AutoCloseable {
     public void click(String selector) throws Exception {
         await("!!document.querySelector(" + quoted(selector) + ")");
         evalUnlessLeaving("document.querySelector(" + quoted(selector) + ").click()");
+    }
+
+    /**
+     * Presses a key, as a user does: the focus moves, and links and buttons act.
+     *
+     * @param key one character, or {@code Tab}, {@code Enter}, {@code Escape}, {@code ArrowLeft},
+     *     {@code ArrowUp}, {@code ArrowRight} or {@code ArrowDown}
+     */
+    public void press(String key) throws Exception {
+        var isCharacter = key.codePointCount(0, key.length()) == 1;
+        if (!isCharacter && !KEY_CODES.containsKey(key)) {
+            throw new IllegalArgumentException(
+                    "unknown key %s; use one character or one of %s"
+                            .formatted(key, new TreeSet<>(KEY_CODES.keySet())));
+        }
+        var event = Json.object().put("key", key);
+        event.put("windowsVirtualKeyCode", KEY_CODES.getOrDefault(key, 0));
+        event.put("text", isCharacter ? key : key.equals("Enter") ? "\r" : "");
+        for (var type : List.of("keyDown", "keyUp")) {
+            send(session, "Input.dispatchKeyEvent", event.put("type", type).compact());
+        }
     }
 
     /** Sets whether the browser prefers a dark color scheme. */

@@ -1,0 +1,92 @@
+// Draws the map: lines in SVG, and above them a link for each vertex and edge.
+
+import { h } from "./dom.js";
+import { icon } from "./icons.js";
+import { edgeId } from "./map-layout.js";
+import { toneOf } from "./parts.js";
+import { hrefWith } from "./router.js";
+import { isService, kindOf, nodesOf, vertexOf } from "./system.js";
+import { figures, hasErrors, hasTraffic, trafficInWords } from "./traffic.js";
+
+/** `chosen` has the id of a `vertex`, or `from` and `to` of an edge, or neither. */
+export function drawMap({ vertices, edges }, { width, height, boxes, lines }, chosen) {
+  const starting = Map.groupBy(edges, ({ from }) => from);
+  const position = ({ id }) => boxes.get(id).x + boxes.get(id).y;
+  return [
+    h("svg", { class: "lines", width, height, "aria-hidden": "true" },
+      h("defs", null, ["plain", "failing", "chosen"].map(arrowhead)),
+      edges.map((edge) => line(edge, lines.get(edgeId(edge)), chosen))),
+    // The Tab key follows the calls: each vertex, then the edges that leave it.
+    vertices.toSorted((one, other) => position(one) - position(other)).map((vertex) => [
+      card(vertex, boxes.get(vertex.id), chosen),
+      starting.get(vertex.id)?.map((edge) => label(edge, lines.get(edgeId(edge)), chosen)),
+    ]),
+  ];
+}
+
+function arrowhead(name) {
+  const shape = { viewBox: "0 0 10 10", refX: 9, refY: 5, markerWidth: 9, markerHeight: 9, markerUnits: "userSpaceOnUse" };
+  return h("marker", { id: `arrow-${name}`, class: name, orient: "auto", ...shape }, h("path", { d: "M0 0L10 5L0 10z" }));
+}
+
+function line(edge, { path }, chosen) {
+  const isChosen = isEdge(edge, chosen) || edge.from === chosen.vertex || edge.to === chosen.vertex;
+  const look = hasErrors(edge) ? "failing" : isChosen ? "chosen" : "plain";
+  return h("path", {
+    key: edgeId(edge), d: path, "marker-end": `url(#arrow-${look})`,
+    class: ["line", look, !hasTraffic(edge) && "idle", isChosen && "thick"],
+  });
+}
+
+function isEdge(edge, { from, to }) {
+  return edge.from === from && edge.to === to;
+}
+
+function label(edge, box, chosen) {
+  const { rate, errors, p99 } = figures(edge);
+  const words = `${vertexOf(edge.from).name} to ${vertexOf(edge.to).name}: ${trafficInWords(edge)}`;
+  const attributes = link({ from: edge.from, to: edge.to }, box, words, isEdge(edge, chosen));
+  return h("a", { ...attributes, key: edgeId(edge), class: ["edge", hasErrors(edge) && "failing", !hasTraffic(edge) && "idle"] },
+    hasTraffic(edge)
+      ? [h("b", null, rate, hasErrors(edge) && h("span", { class: "bad" }, icon("warning"), errors)), `p99 ${p99}`]
+      : h("span", null, "no traffic"));
+}
+
+function card(vertex, box, chosen) {
+  const state = isService(vertex) ? `, ${vertex.health}, ${nodesOf(vertex)}, ${trafficInWords(vertex)}` : "";
+  const words = `${vertex.name}: ${kindOf(vertex)}${state}`;
+  const attributes = link({ vertex: vertex.id }, box, words, vertex.id === chosen.vertex);
+  return h("a", { ...attributes, key: vertex.id, class: ["vertex", vertex.kind, isService(vertex) && toneOf(vertex.health)] },
+    h("span", { class: "title" }, kindIcon(vertex),
+      h("span", { class: "names" }, h("b", null, vertex.name), h("small", null, subtitle(vertex))),
+      isService(vertex) && h("span", { class: toneOf(vertex.health) }, icon(toneOf(vertex.health)))),
+    isService(vertex) && served(vertex));
+}
+
+export function kindIcon({ kind }) {
+  return h("span", { class: ["kind", kind] }, icon(kind));
+}
+
+function subtitle(vertex) {
+  if (!isService(vertex)) return vertex.kind === "clients" ? "" : kindOf(vertex);
+  return [nodesOf(vertex), vertex.foreign ? vertex.runtime : vertex.versions?.join(", ")].filter(Boolean).join(" · ");
+}
+
+function served(vertex) {
+  if (!hasTraffic(vertex)) {
+    return h("span", { class: "served idle" }, vertex.foreign ? "Reports no figures" : "No requests");
+  }
+  const { rate, errors, p99 } = figures(vertex);
+  return h("span", { class: "served" },
+    h("span", null, h("b", null, rate), "rate"),
+    h("span", null, h("b", { class: hasErrors(vertex) && "bad" }, errors), "errors"),
+    h("span", null, h("b", null, p99), "p99"));
+}
+
+function link(choice, { x, y, width, height }, words, isChosen) {
+  return {
+    href: hrefWith({ vertex: "", from: "", to: "", ...choice }),
+    title: words, "aria-label": words, "aria-current": isChosen && "true",
+    style: { left: `${x - width / 2}px`, top: `${y - height / 2}px`, width: `${width}px`, height: `${height}px` },
+  };
+}

@@ -1,0 +1,89 @@
+// Places the vertices and edges of the map, with dagre. The result depends only on which of them
+// exist and on the frame, never on their figures, so the map stands still while those change.
+
+import { fittingScale } from "./pan-zoom.js";
+import { isService } from "./system.js";
+
+const SERVICE = { width: 196, height: 88 };
+const RESOURCE = { width: 168, height: 48 };
+const CLIENTS = { width: 104, height: 40 };
+const LABEL = { width: 92, height: 38 };
+const GAP = 28;
+
+let last = {};
+
+export function edgeId({ from, to }) {
+  return JSON.stringify([from, to]);
+}
+
+/** The `width` and `height` of the drawing, and the `boxes` and `lines` by id. */
+export function layout({ vertices, edges }, frame) {
+  const sorted = { vertices: sortedBy(vertices, ({ id }) => id), edges: sortedBy(edges, edgeId) };
+  const key = JSON.stringify([sorted.vertices.map(({ id }) => id), sorted.edges.map(edgeId), innerWidth, innerHeight]);
+  if (key !== last.key) {
+    const [across, down] = ["LR", "TB"].map((direction) => placeAll(sorted, direction));
+    last = { key, drawing: fittingScale(across, frame) >= fittingScale(down, frame) ? across : down };
+  }
+  return last.drawing;
+}
+
+function sortedBy(items, key) {
+  return items.toSorted((one, other) => (key(one) < key(other) ? -1 : 1));
+}
+
+/** Vertices without an edge go into rows below the others; dagre would put them in one long line. */
+function placeAll({ vertices, edges }, direction) {
+  const ends = new Set(edges.flatMap(({ from, to }) => [from, to]));
+  const { true: linked = [], false: single = [] } = Object.groupBy(vertices, ({ id }) => ends.has(id));
+  const drawing = linked.length > 0 ? place({ vertices: linked, edges }, direction) : { width: 0, height: -GAP, boxes: new Map(), lines: new Map() };
+  const [across, down] = [SERVICE.width + GAP, SERVICE.height + GAP];
+  const columns = Math.min(single.length, Math.max(Math.floor(drawing.width / across), Math.ceil(Math.sqrt(single.length))));
+  single.forEach((vertex, at) => drawing.boxes.set(vertex.id, {
+    ...sizeOf(vertex),
+    x: (at % columns) * across + SERVICE.width / 2,
+    y: drawing.height + GAP + Math.floor(at / columns) * down + SERVICE.height / 2,
+  }));
+  const rows = columns && Math.ceil(single.length / columns);
+  return { ...drawing, width: Math.max(drawing.width, columns * across - GAP), height: drawing.height + rows * down };
+}
+
+/** dagre keeps names as keys of plain objects, so it gets numbers in place of users' names. */
+function place({ vertices, edges }, rankdir) {
+  const numbers = new Map(vertices.map(({ id }, at) => [id, `v${at}`]));
+  const ends = ({ from, to }) => [numbers.get(from), numbers.get(to)];
+  const graph = new dagre.graphlib.Graph().setGraph({ rankdir, nodesep: GAP, edgesep: 16, ranksep: 48 });
+  vertices.forEach((vertex) => graph.setNode(numbers.get(vertex.id), { ...sizeOf(vertex) }));
+  edges.forEach((edge) => graph.setEdge(...ends(edge), { ...LABEL, labelpos: "c" }));
+  dagre.layout(graph);
+  const boxes = new Map(vertices.map(({ id }) => [id, graph.node(numbers.get(id))]));
+  const lines = new Map(edges.map((edge) =>
+    [edgeId(edge), line(graph.edge(...ends(edge)), boxes.get(edge.from), boxes.get(edge.to), rankdir)]));
+  return { width: graph.graph().width, height: graph.graph().height, boxes, lines };
+}
+
+function sizeOf(vertex) {
+  return isService(vertex) ? SERVICE : vertex.kind === "clients" ? CLIENTS : RESOURCE;
+}
+
+/** The box of the label, and a path that leaves and meets its vertices at a right angle. */
+function line({ x, y, points }, from, to, rankdir) {
+  const bends = points.slice(1, -1);
+  const all = from === to ? points : [port(from, bends[0], rankdir), ...bends, port(to, bends.at(-1), rankdir)];
+  const curves = all.slice(1).map((point, at) => curve(all[at], point, rankdir));
+  return { ...LABEL, x, y, path: `M${all[0].x} ${all[0].y}${curves.join("")}` };
+}
+
+/** The point on the side of a box that faces the next bend. */
+function port(box, bend, rankdir) {
+  const [along, across, length, breadth] = rankdir === "LR" ? ["x", "y", "width", "height"] : ["y", "x", "height", "width"];
+  const reach = box[breadth] / 2 - 14;
+  return {
+    [along]: box[along] + Math.sign(bend[along] - box[along]) * (box[length] / 2 + 1),
+    [across]: box[across] + reach * Math.tanh((bend[across] - box[across]) / reach / 2),
+  };
+}
+
+function curve(from, to, rankdir) {
+  const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+  return rankdir === "LR" ? `C${x} ${from.y} ${x} ${to.y} ${to.x} ${to.y}` : `C${from.x} ${y} ${to.x} ${y} ${to.x} ${to.y}`;
+}
