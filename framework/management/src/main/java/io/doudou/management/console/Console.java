@@ -48,7 +48,7 @@ public final class Console {
     }
 
     /** Answers another node, which it authenticates itself. */
-    public Response peer(Request request) throws InterruptedException {
+    public Response peer(Request request) {
         return endpoint.handle(request);
     }
 

@@ -53,7 +53,17 @@ final class PeerEndpoint {
         this.guesses = new GuessLimit(ticker);
     }
 
-    Response handle(Request request) throws InterruptedException {
+    /** A node that stops waiting cancels its request, which is no failure for the program's log. */
+    Response handle(Request request) {
+        try {
+            return answer(request);
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            return Response.of(503);
+        }
+    }
+
+    private Response answer(Request request) throws InterruptedException {
         ConsoleAccess.requireSameOrigin(request);
         var message = parse(request.body() instanceof Body.Bytes all ? all.content() : new byte[0]);
         if (!hasLogin) {

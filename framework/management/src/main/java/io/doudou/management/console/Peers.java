@@ -200,8 +200,8 @@ final class Peers {
             }
             return reply;
         } catch (TimeoutException late) {
-            var why = "No response within %d ms (GDD_MANAGE_PEER_TIMEOUT).";
-            return new Missing(peer, Missing.Reason.HANGS, why.formatted(limit.toMillis()));
+            var why = "No response within " + limit.toMillis() + " ms (GDD_MANAGE_PEER_TIMEOUT).";
+            return new Missing(peer, Missing.Reason.HANGS, why);
         } catch (ExecutionException unexpected) {
             LOG.log(System.Logger.Level.ERROR, "cannot ask " + peer.id(), unexpected.getCause());
             return new Missing(peer, Missing.Reason.INVALID, "Asking it has failed; see the log.");

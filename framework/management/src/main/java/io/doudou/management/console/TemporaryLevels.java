@@ -58,7 +58,7 @@ final class TemporaryLevels {
         var timer = Thread.ofVirtual().name("doudou-log-level");
         var endNanos = ticker.nanos() + duration.toNanos();
         // Applications of one process share their loggers; the first to change one reverts it.
-        synchronized (LogLevels.class) {
+        synchronized (TemporaryLevels.class) {
             var before = current(logger);
             if (!before.equals(level)) {
                 levels.choose(logger, level);
@@ -99,7 +99,7 @@ final class TemporaryLevels {
         if (change == null) {
             return;
         }
-        synchronized (LogLevels.class) {
+        synchronized (TemporaryLevels.class) {
             if (!change.before().equals(change.level()) && current(logger).equals(change.level())) {
                 levels.choose(logger, "");
                 if (!current(logger).equals(change.before())) {

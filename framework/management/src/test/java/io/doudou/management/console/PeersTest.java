@@ -18,10 +18,14 @@ import com.sun.net.httpserver.HttpServer;
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
 import io.doudou.codec.tree.Json;
+import io.doudou.http.Body;
+import io.doudou.http.FieldList;
+import io.doudou.http.Request;
 import io.doudou.management.console.PeerHttp.Received;
 import io.doudou.registry.Sighting;
 import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -40,6 +45,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** What a node does with the addresses in its registry, whatever is there. */
@@ -171,6 +178,29 @@ class PeersTest {
             // On a busy machine the registry may be late too.
             eventually(() -> reasons(asker.page("map", "")).equals(Map.of("frozen", "hangs")));
         }
+    }
+
+    @Test
+    void aQuestionThatIsCancelledIsNoFailure() {
+        var release = new CountDownLatch(1);
+        var types = new Class<?>[] {OwnPages.class};
+        var hanging =
+                (OwnPages)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                types,
+                                (_, _, _) -> Json.of(release.await(1, TimeUnit.MINUTES)));
+        var question = new Body.Bytes("{\"plain\":{\"kind\":\"MAP\"}}".getBytes(UTF_8));
+        var request =
+                new Request(
+                        "POST", "/", "", Map.of(), new FieldList(), question, "127.0.0.1", "http");
+        var console = new Console(new Asker(), hanging, Ticker.system());
+        Thread.currentThread().interrupt();
+        var response = console.peer(request);
+        var isInterrupted = Thread.interrupted();
+        release.countDown();
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(isInterrupted).isTrue();
     }
 
     @Test
