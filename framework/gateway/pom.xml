@@ -71,6 +71,17 @@
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The annotations of the service with tools among the fixtures. -->
+    <dependency>
+      <groupId>jakarta.annotation</groupId>
+      <artifactId>jakarta.annotation-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.validation</groupId>
+      <artifactId>jakarta.validation-api</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
