@@ -12,7 +12,7 @@ class SqlMaskTest {
         assertThat(
                         SqlMask.of(
                                 "select \"a1\", b2, $1, 'it''s', E'a\\'b', $$c$$, $t$d$$e$t$,"
-                                    + " 1.5e-3, 0x1F",
+                                        + " 1.5e-3, 0x1F",
                                 Dialect.POSTGRES))
                 .isEqualTo("select \"a1\", b2, $1, ?, ?, ?, ?, ?, ?");
         assertThat(SqlMask.of("select `a1`, \"text\", 'a\\'b', 'open", Dialect.MYSQL))

@@ -16,6 +16,7 @@ import io.doudou.time.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -52,7 +53,7 @@ public final class Management implements Surface, NodeRecorder.Source {
     @Override
     public Optional<NodeRecorder> recorder(Settings settings, Ticker clock) {
         return settings.get(ManagementOptions.ENABLE) && settings.get(ManagementOptions.RECORD)
-                ? Optional.of(new Recorder(settings, clock))
+                ? Optional.of(new Recorder(settings, clock, new Random()))
                 : Optional.empty();
     }
 

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.random.RandomGenerator;
 
 /**
  * Turns the work of an application into spans and traffic, and passes it on to the tracing that
@@ -43,6 +43,7 @@ public final class Recorder implements NodeRecorder {
     private final Ticker ticker;
     private final long originNanos;
     private final Sites sites;
+    private final SpanIds spanIds;
     private final SpanStore store = new SpanStore();
     private final Declarations declarations = new Declarations();
     private final LongAdder inFlight = new LongAdder();
@@ -53,8 +54,9 @@ public final class Recorder implements NodeRecorder {
     private volatile ServedRoutes served = new ServedRoutes(List.of(), name -> name);
 
     /** Begins a recording. */
-    public Recorder(Settings settings, Ticker ticker) {
+    public Recorder(Settings settings, Ticker ticker, RandomGenerator random) {
         this.ticker = ticker;
+        this.spanIds = new SpanIds(random);
         this.originNanos = ticker.nanos();
         this.sites =
                 new Sites(
@@ -247,14 +249,14 @@ public final class Recorder implements NodeRecorder {
             @Nullable TraceHeader header,
             Tracing.@Nullable Span exported) {
         var ids = exported == null ? null : exportedIds(exported, scope);
-        long id = ids == null ? newId() : ids.spanId();
+        long id = ids == null ? spanIds.next() : ids.spanId();
         LiveSpan span;
         if (parent == null) {
             var caller = header != null ? header : TraceHeader.ofTraceParent(scope.traceParent());
             var trace = caller != null ? caller : ids;
             var part =
                     trace == null
-                            ? new TracePart(newId(), newId(), scope.requestId())
+                            ? spanIds.newTrace(id, scope.requestId())
                             : new TracePart(trace.traceHigh(), trace.traceLow(), scope.requestId());
             span =
                     new LiveSpan(
@@ -282,11 +284,6 @@ public final class Recorder implements NodeRecorder {
     private static @Nullable TraceHeader exportedIds(Tracing.Span exported, CallScope scope) {
         Optional<String> own = exported.call(() -> CallScope.current().traceParent());
         return own.equals(scope.traceParent()) ? null : TraceHeader.ofTraceParent(own);
-    }
-
-    /** Ids need not be secret, and a generator that threads share would be contended. */
-    private static long newId() {
-        return ThreadLocalRandom.current().nextLong() | 1;
     }
 
     void count(LiveSpan span, long nowNanos) {

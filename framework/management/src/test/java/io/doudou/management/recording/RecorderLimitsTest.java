@@ -15,13 +15,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 
 /** What the recorder keeps of more than it can hold, and what it never keeps. */
 class RecorderLimitsTest {
 
     private final ManualTicker ticker = new ManualTicker();
-    private final Recorder recorder = new Recorder(Settings.none(), ticker);
+    private final Recorder recorder = new Recorder(Settings.none(), ticker, new Random(1));
     private final SpanRecorder database = recorder.resources().orElseThrow();
 
     @Test
