@@ -25,6 +25,7 @@
     <module>library</module>
     <module>ownparent</module>
     <module>login</module>
+    <module>front</module>
     <module>chat</module>
     <module>construction</module>
     <module>recipes</module>

@@ -82,13 +82,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Services of documents ask for logins. -->
-    <dependency>
-      <groupId>io.doudou</groupId>
-      <artifactId>doudou-security</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>

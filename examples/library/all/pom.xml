@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,11 +1,11 @@
 package io.doudou.gateway;
 
-import java.util.stream.Stream;
-import io.doudou.gateway.routing.RoutingOptions;
 import io.doudou.api.Api;
+import io.doudou.gateway.routing.RoutingOptions;
 import io.doudou.option.Option;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Settings of a gateway. TLS, login, CORS and rate limits have the settings of any service. */
 @Api
@@ -28,7 +28,8 @@ public final class GatewayOptions {
                             "a path such as /api/docs, or off");
 
     /** All options of this module. */
-    public static final List<Option<?>> ALL = Stream.concat(Stream.<Option<?>>of(STATIC, DOCS), RoutingOptions.ALL.stream()).toList();
+    public static final List<Option<?>> ALL =
+            Stream.concat(Stream.<Option<?>>of(STATIC, DOCS), RoutingOptions.ALL.stream()).toList();
 
     private GatewayOptions() {}
 }

@@ -1,6 +1,5 @@
 package io.doudou.gateway;
 
-import io.doudou.http.Access;
 import io.doudou.gateway.forward.Destination;
 import io.doudou.gateway.forward.Entry;
 import io.doudou.gateway.forward.Match;
@@ -9,6 +8,7 @@ import io.doudou.gateway.login.LoginRelay;
 import io.doudou.gateway.routing.GatewayRoutes;
 import io.doudou.gateway.routing.Routing;
 import io.doudou.gateway.site.StaticFiles;
+import io.doudou.http.Access;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
 import io.doudou.protocol.Head;

@@ -136,6 +136,19 @@ class GatewayLoginTest {
     }
 
     @Test
+    void aFixedAddressThatIsListedGetsThem() throws Exception {
+        var settings =
+                Map.of(
+                        "GDD_LOGIN_API_KEYS", "shop:" + KEY + ":reader",
+                        "GDD_GATEWAY_PREFIXES", "/outside=" + outside.address(),
+                        "GDD_LOGIN_FORWARD", URI.create(outside.address()).getAuthority());
+        var other = Gateway.on(cluster.alone(settings)).start();
+        cluster.await(other, "/outside/seen", 401);
+
+        assertThat(cluster.get(other, "/outside/seen", "X-API-Key", KEY).body()).contains(KEY);
+    }
+
+    @Test
     void anotherSiteCannotUseTheSession() throws Exception {
         String[] forged = {"Cookie", session, "Sec-Fetch-Site", "cross-site"};
 

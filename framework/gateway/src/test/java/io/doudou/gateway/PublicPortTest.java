@@ -2,10 +2,12 @@ package io.doudou.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.gateway.routing.GatewayRoutes;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.testkit.FreePort;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,22 @@ class PublicPortTest {
                                         "Basic " + login)
                                 .body())
                 .contains("GDD_GATEWAY_STATIC");
+    }
+
+    @Test
+    void theLogShowsRoutesAsTheyComeAndGo() throws Exception {
+        try (var log = new LogLines(GatewayRoutes.class)) {
+            Gateway.on(cluster.join(Map.of())).start();
+            var service = cluster.join(Map.of()).serve(WhoService.routes()).start();
+            log.await("route added: GET /staff to who");
+
+            var next = Route.of("Next", "GET", "/next", _ -> Response.noContent()).asPublic();
+            cluster.join(Map.of()).serve(Routes.of("who", getClass()).route(next)).start();
+            log.await("route added: GET /next to who");
+            service.close();
+
+            log.await("route removed: GET /staff to who");
+        }
     }
 
     @Test

@@ -139,6 +139,9 @@ public final class Doudou implements Runnable {
         return new CommandLine(root)
                 .addSubcommand(runFile)
                 .addSubcommand(svc)
+                .addSubcommand(
+                        new CommandLine(new GatewayCommand(context))
+                                .setUnmatchedOptionsArePositionalParams(true))
                 .addSubcommand(new Add(context))
                 .addSubcommand(cluster)
                 .addSubcommand(events)

@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.GatewayProject;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.NewProject;
 import io.doudou.cli.project.SingleFileProject;
@@ -66,12 +67,18 @@ final class Init implements Callable<Integer> {
             description = "Create the project from a single-file service or an OpenAPI document.")
     private Optional<Path> file = Optional.empty();
 
+    @Option(names = "--gateway", description = "Create a gateway in place of a service.")
+    private boolean gateway;
+
     Init(CommandContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
+        if (gateway) {
+            return createGateway();
+        }
         if (file.isPresent()) {
             var path = context.resolve(file.get().toString());
             return file.get().toString().endsWith(".java")
@@ -80,6 +87,16 @@ final class Init implements Callable<Integer> {
         }
         var project = new NewProject(folder, packageName, database, type);
         project.create(context.folder(), Version.number(), context.terminal(), context.shell());
+        return 0;
+    }
+
+    private int createGateway() throws IOException {
+        if (database || type.isPresent() || file.isPresent()) {
+            throw Failure.usageError("--db, --type and --from are not for a --gateway");
+        }
+        var files = new GatewayProject(Version.number());
+        new NewProject(folder, packageName, false, type)
+                .create(context.folder(), context.terminal(), context.shell(), files::files);
         return 0;
     }
 

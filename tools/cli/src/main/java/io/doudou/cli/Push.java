@@ -5,6 +5,7 @@ import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.pack.Commit;
 import io.doudou.cli.pack.PackedService;
 import io.doudou.cli.pack.ServiceImage;
+import io.doudou.cli.pack.StaticContent;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
 
@@ -104,13 +105,18 @@ final class Push implements Callable<Integer> {
         var service = new ServiceBuild(context).run();
         var home = service.project().home();
         var name = Manifests.serviceName(home);
-        var manifests = new Manifests(home, name, context.environment(), () -> nonSecret(service));
+        var plain = new Manifests(home, name, context.environment(), () -> nonSecret(service));
+        var manifests = service.isGateway() ? plain.ofGateway() : plain;
         manifests.check().forEach(context.terminal()::warning);
         // The class cache needs --runtime: it is valid only for the exact JVM that created it.
         var packed = packing.pack(context, service, name, packing.hasRuntime());
         var image = repository.replaceFirst("/+$", "") + "/" + prefix + name + ":" + tag();
-        var digest =
-                new ImageProgram(context).push(image, options(service, packed, image, platforms));
+        var options = new ArrayList<>(options(service, packed, image, platforms));
+        manifests
+                .staticFolder()
+                .map(folder -> new ServiceImage(packed).options(new StaticContent(folder)))
+                .ifPresent(options::addAll);
+        var digest = new ImageProgram(context).push(image, options);
         context.terminal().line("  " + digest);
         // With the digest, a tag that is pushed again changes the files, and so is rolled out.
         for (var file : manifests.write(image + "@" + digest)) {

@@ -45,6 +45,19 @@ final class InstalledRelease {
         return run(folder, Stream.concat(Stream.of(command), Stream.of(arguments)).toList());
     }
 
+    /** The command line that starts the installed command, for a process that keeps running. */
+    List<String> command(String... arguments) {
+        var start =
+                Stream.of(
+                        "env",
+                        "HOME=" + home,
+                        "XDG_CACHE_HOME=" + home.resolve(".cache"),
+                        "JAVA_HOME=" + System.getProperty("java.home"),
+                        "CI=true",
+                        home.resolve(".local/bin/doudou").toString());
+        return Stream.concat(start, Stream.of(arguments)).toList();
+    }
+
     /** Saves downloads: the repository has all that the usual one has, except Doudou. */
     private void linkOtherLibraries() throws IOException {
         var usual = Path.of(System.getProperty("usual.repository"));

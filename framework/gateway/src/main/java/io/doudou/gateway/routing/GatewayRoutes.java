@@ -40,6 +40,7 @@ public final class GatewayRoutes implements AutoCloseable {
     private final Claims claims;
     private final PublicServices services = new PublicServices();
     private final RoutedNodes nodes;
+    private final RouteLog log = new RouteLog();
     private volatile State state;
 
     private record State(
@@ -191,6 +192,9 @@ public final class GatewayRoutes implements AutoCloseable {
                         conflicts,
                         isReady,
                         members.isExpiring() || claims.isExpiring());
+        if (isReady) {
+            log.update(state.services(), settings.prefixes());
+        }
     }
 
     private RouteTable table(Claims.Grants grants, Map<String, Members.Group> groups) {

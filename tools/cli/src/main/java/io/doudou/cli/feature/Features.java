@@ -160,6 +160,15 @@ public final class Features {
                             .brings("io.doudou.management")
                             .sets("GDD_MANAGE_ENABLE=true")
                             .then("Protect the pages with GDD_MANAGE_USER and GDD_MANAGE_PASS."),
+                    Feature.of("gateway", "make this program the gateway", "gateway.md")
+                            .needs(module("gateway"))
+                            .brings("io.doudou.gateway")
+                            .suggests("GDD_GATEWAY_STATIC=public")
+                            .then(
+                                    "Wrap the application in main:"
+                                            + " Gateway.on(Application.from(args))",
+                                    "Whatever this program serves itself is then public too.",
+                                    "Mark the public methods of other services with @Public."),
                     Feature.of("logback", "logging through Logback", "logging.md")
                             .needs(module("logback"), LOGBACK)
                             .then(REMOVE_BRIDGE),

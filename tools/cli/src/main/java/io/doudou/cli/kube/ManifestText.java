@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class ManifestText {
 
     private final PodSettings settings;
     private final String service;
+    private final boolean isGateway;
     private final Map<String, String> values = new HashMap<>();
 
     /** The entries of the ConfigMap that come from the settings. */
@@ -53,7 +55,9 @@ final class ManifestText {
             String service,
             String image,
             PodSettings settings,
-            Set<String> declared) {
+            Set<String> declared,
+            boolean isGateway) {
+        this.isGateway = isGateway;
         this.settings = settings;
         this.service = service;
         divide(declared);
@@ -71,6 +75,7 @@ final class ManifestText {
         values.put("root-path", settings.rootPath());
         var grace = PodSettings.STOP_DELAY.plus(settings.grace()).plus(EXIT_TIME).plus(MARGIN);
         values.put("grace", String.valueOf(grace.toSeconds()));
+        values.put("replicas", isGateway ? "2" : "1");
         values.put("budget", render("budget.yaml"));
     }
 
@@ -114,7 +119,9 @@ final class ManifestText {
         values.put("settings", render("settings.yaml"));
         var usesApi = !isCluster && settings.isRegistry("kubernetes");
         var account = usesApi ? "\n---\n" + render("account.yaml") : "";
-        values.put("service-document", render("service.yaml") + account);
+        values.put(
+                "service-document",
+                render(isGateway ? "gateway-service.yaml" : "service.yaml") + account);
         values.put(
                 "account",
                 usesApi ? "serviceAccountName: " + service : "automountServiceAccountToken: false");
@@ -133,7 +140,12 @@ final class ManifestText {
                         .anyMatch("http"::equals);
         values.put(
                 "callers",
-                indented(4, render(hasEvents ? "near-callers.yaml" : "all-callers.yaml")));
+                indented(
+                        4,
+                        render(
+                                hasEvents && !isGateway
+                                        ? "near-callers.yaml"
+                                        : "all-callers.yaml")));
         values.put("gossip-rule", isCluster ? "\n" + indented(4, render("gossip-rule.yaml")) : "");
         return render("network.yaml");
     }
@@ -179,7 +191,9 @@ final class ManifestText {
             comment(
                     lines,
                     "To join the cluster of other services, name their headless Services, too.");
-            add(lines, "GDD_MEM_SEED", service + "-headless");
+            var seeds = new ArrayList<>(List.of(service + "-headless"));
+            seeds.addAll(isGateway ? settings.remoteSeeds() : List.of());
+            add(lines, "GDD_MEM_SEED", String.join(",", seeds));
         }
         for (var setting : nonSecret.entrySet()) {
             if (!setting.getKey().equals("GDD_REGISTRY") || settings.isGossip() == isCluster) {

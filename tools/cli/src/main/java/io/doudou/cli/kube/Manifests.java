@@ -43,6 +43,7 @@ public final class Manifests {
     private final String service;
     private final PodSettings settings;
     private final Supplier<Set<String>> declared;
+    private final boolean isGateway;
 
     /**
      * @param project the folder with the service's {@code .env}
@@ -55,10 +56,32 @@ public final class Manifests {
             String service,
             Map<String, String> environment,
             Supplier<Set<String>> declared) {
+        this(project, service, PodSettings.ofProfile(project, environment), declared, false);
+    }
+
+    private Manifests(
+            Path project,
+            String service,
+            PodSettings settings,
+            Supplier<Set<String>> declared,
+            boolean isGateway) {
         this.project = project;
         this.service = service;
-        this.settings = PodSettings.ofProfile(project, environment);
+        this.settings = settings;
         this.declared = declared;
+        this.isGateway = isGateway;
+    }
+
+    /** The same manifests for a program that is a gateway. */
+    public Manifests ofGateway() {
+        return new Manifests(project, service, settings, declared, true);
+    }
+
+    /** The folder with the static files of a gateway, if the profile names one. */
+    public Optional<Path> staticFolder() {
+        return Optional.of(settings.value("GDD_GATEWAY_STATIC"))
+                .filter(folder -> isGateway && !folder.isEmpty())
+                .map(project::resolve);
     }
 
     /**
@@ -74,6 +97,14 @@ public final class Manifests {
         if (!profile.isEmpty() && !Files.exists(project.resolve(".env." + profile))) {
             warnings.add("there is no .env." + profile + ", so the settings of .env are shipped");
         }
+        if (isGateway
+                && settings.isGossip()
+                && settings.remoteSeeds().isEmpty()
+                && chosen(project, service, settings).isEmpty()) {
+            warnings.add(
+                    "the gateway will find no service until GDD_MEM_SEED in %s also names the headless Service of one, such as usersvc-headless"
+                            .formatted(statefulSet(project, service).getFileName()));
+        }
         if (settings.isInherited(SIGNING_KEYS)) {
             warnings.add(
                     "%s comes from .env, so whoever has that file can sign tokens for the cluster; put another key into .env.%s"
@@ -86,7 +117,7 @@ public final class Manifests {
         var existing = chosen(project, service, settings);
         if (existing.isEmpty()) {
             // The check does not depend on whether a value is in the ConfigMap or in the Secret.
-            var text = new ManifestText(project, service, service, settings, Set.of());
+            var text = new ManifestText(project, service, service, settings, Set.of(), isGateway);
             var manifest = settings.isGossip() ? text.statefulSet() : text.deployment();
             new Protections(settings, new ManifestSettings(manifest), deployment(project, service))
                     .require(service, _ -> false);
@@ -118,7 +149,7 @@ public final class Manifests {
         if (!existing.isEmpty()) {
             return existing.stream().map(file -> update(file, service, image)).toList();
         }
-        var text = new ManifestText(project, service, image, settings, declared.get());
+        var text = new ManifestText(project, service, image, settings, declared.get(), isGateway);
         return List.of(
                 create(deployment(project, service), text.deployment()),
                 create(statefulSet(project, service), text.statefulSet()));

@@ -54,6 +54,7 @@ final class PodSettings {
     private static final Set<String> MACHINE_SETTINGS =
             Set.of(
                     "GDD_ENV",
+                    "GDD_GATEWAY_STATIC",
                     "GDD_HOST",
                     "GDD_PORT",
                     "GDD_MODE",
@@ -256,6 +257,14 @@ final class PodSettings {
         return value("GDD_REGISTRY").isEmpty()
                 ? value("GDD_MODE").equals("micro")
                 : isRegistry("gossip");
+    }
+
+    /** The seeds that are not on the developer's machine. */
+    List<String> remoteSeeds() {
+        return Stream.of(value("GDD_MEM_SEED").split(","))
+                .map(String::strip)
+                .filter(seed -> !seed.isEmpty() && !isLocal(seed))
+                .toList();
     }
 
     /** Whether the settings select this registry. */

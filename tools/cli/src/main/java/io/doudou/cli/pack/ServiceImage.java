@@ -22,6 +22,7 @@ public final class ServiceImage {
     static final String USER = "10001:10001";
 
     private static final String FOLDER = "/app";
+    private static final String STATIC = "public";
 
     private final PackedService service;
 
@@ -39,6 +40,21 @@ public final class ServiceImage {
         environment.put("GDD_PROTOCOLS", "http");
         environment.put("GDD_GRACE_TIMEOUT", "8s");
         return environment;
+    }
+
+    /** Further options, which put these static files of a gateway into the image. */
+    public List<String> options(StaticContent content) {
+        var copy = service.folder().resolveSibling(service.name() + "-" + STATIC);
+        content.copyTo(copy);
+        var inImage = FOLDER + "/" + STATIC;
+        return List.of(
+                "--layer",
+                STATIC,
+                copy.toString(),
+                inImage,
+                "--env",
+                "GDD_GATEWAY_STATIC",
+                inImage);
     }
 
     /** The options with which the program {@code doudou-image} builds it. */

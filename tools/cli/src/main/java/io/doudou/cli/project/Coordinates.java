@@ -57,6 +57,11 @@ public record Coordinates(
                 requireNonNullElse(match.group(5), "jar"));
     }
 
+    /** A module of Doudou, by its name without {@code doudou-}. */
+    public static Coordinates ofModule(String name) {
+        return new Coordinates("io.doudou", "doudou-" + name, "", "", "jar");
+    }
+
     boolean isBom() {
         return type.equals("pom");
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
@@ -36,7 +37,12 @@ public record FileLibraries(Path cache, String doudouVersion) {
      * @throws Failure with Maven's errors, such as for a library that no repository has
      */
     public Libraries of(JavaFile file, Shell shell, Terminal terminal) {
-        var project = project(file);
+        return of(file.libraries(), shell, terminal);
+    }
+
+    /** As above, for these libraries and {@code io.doudou:doudou}. */
+    public Libraries of(List<Coordinates> libraries, Shell shell, Terminal terminal) {
+        var project = project(libraries);
         return new Maven(shell)
                 .libraries(project, terminal)
                 .getOrDefault(project.modules().getFirst(), Libraries.NONE);
@@ -44,7 +50,11 @@ public record FileLibraries(Path cache, String doudouVersion) {
 
     /** A project without sources that has the libraries of a file. */
     public Project project(JavaFile file) {
-        var text = new FilePom(file.libraries(), doudouVersion).text("one-file", "one-file", "");
+        return project(file.libraries());
+    }
+
+    private Project project(List<Coordinates> libraries) {
+        var text = new FilePom(libraries, doudouVersion).text("one-file", "one-file", "");
         var pom =
                 Installation.current()
                         .map(installed -> installed.withRepository(text))

@@ -55,6 +55,12 @@ public record Service(Project project, Module module, Libraries libraries) {
         return libraries.toRun().stream().filter(path -> !isOwn(path)).toList();
     }
 
+    /** Whether the program has the library of the gateway. */
+    public boolean isGateway() {
+        return jars().stream()
+                .anyMatch(jar -> String.valueOf(jar.getFileName()).startsWith("doudou-gateway-"));
+    }
+
     private boolean isOwn(Path path) {
         return path.startsWith(project.root());
     }

@@ -73,6 +73,12 @@ public final class Skeleton {
         return new Skeleton(values, "module-index");
     }
 
+    /** The files of a gateway's project other than its POM. */
+    static Skeleton ofGateway(Names names, String doudouVersion) {
+        var module = ofOneModule(names, doudouVersion, false);
+        return new Skeleton(module.values, "gateway-index");
+    }
+
     /** The {@code dependency} elements of a project with a database. */
     static String databaseDependencies() {
         return part("database-dependency.xml").substring(1) + "\n";

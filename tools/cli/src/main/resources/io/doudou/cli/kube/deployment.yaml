@@ -17,7 +17,7 @@ metadata:
     app: ${service}
 spec:
   # More than one only when the service keeps nothing in its own memory or files.
-  replicas: 1
+  replicas: ${replicas}
   # A node is replaced only after the new one is ready.
   strategy:
     type: RollingUpdate

@@ -25,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The Kubernetes files are valid when they are created, and belong to the user afterwards. */
 class ManifestsTest {
@@ -44,6 +46,7 @@ class ManifestsTest {
             assertThat(written).extracting(Written::change).containsOnly(Change.CREATED);
             written.forEach(each -> files.add(each.file()));
         }
+        writeGateway().forEach(each -> files.add(each.file()));
         requireValid(files);
     }
 
@@ -70,6 +73,38 @@ class ManifestsTest {
         ProjectManifests.write(folder, "usersvc", IMAGE);
 
         requireValid(List.of(Manifests.deployment(folder, "usersvc")));
+    }
+
+    @Test
+    void aGatewayHasTwoNodesThatAllMayCallAndJoinsTheSeedsOfItsProfile() throws IOException {
+        writeGateway();
+
+        assertThat(Manifests.deployment(folder, "front"))
+                .content()
+                .contains("replicas: 2", "type: ClusterIP", "for every caller")
+                .doesNotContain("GDD_GATEWAY_STATIC");
+        assertThat(Manifests.statefulSet(folder, "front"))
+                .content()
+                .contains("GDD_MEM_SEED: \"front-headless,usersvc-headless\"");
+    }
+
+    @Test
+    void aGatewayWithoutASeedInTheClusterGetsAWarning() throws IOException {
+        Files.writeString(folder.resolve(".env"), "GDD_MODE=micro\nGDD_MEM_SEED=localhost\n");
+
+        assertThat(new Manifests(folder, "front", Map.of(), Set::of).ofGateway().check())
+                .singleElement()
+                .asString()
+                .contains("GDD_MEM_SEED", "front_statefulset.yaml");
+    }
+
+    private List<Written> writeGateway() throws IOException {
+        Files.writeString(
+                folder.resolve(".env"),
+                "GDD_BROKER=http\n"
+                        + "GDD_GATEWAY_STATIC=public\n"
+                        + "GDD_MEM_SEED=localhost,usersvc-headless\n");
+        return new Manifests(folder, "front", Map.of(), Set::of).ofGateway().write(IMAGE);
     }
 
     private void requireValid(List<Path> files) {

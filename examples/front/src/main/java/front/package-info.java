@@ -1,0 +1,5 @@
+/** A gateway with a filter of its own. */
+@NullMarked
+package front;
+
+import org.jspecify.annotations.NullMarked;
