@@ -28,7 +28,7 @@ final class OwnState {
     private final Refreshed<List<Figure>> metrics;
 
     /** How long checks and brokers may delay an answer. */
-    private final Duration patience;
+    private final Duration waitMax;
 
     OwnState(Surface.Mounted application, Recording recording, OwnPages pages, Ticker ticker) {
         this.application = application;
@@ -36,7 +36,7 @@ final class OwnState {
         this.health = new Refreshed<>(pages::health, ticker);
         this.queues = new Refreshed<>(pages::queues, ticker);
         this.metrics = new Refreshed<>(application::figures, ticker);
-        this.patience = application.settings().get(ManagementOptions.PEER_TIMEOUT).dividedBy(5);
+        this.waitMax = application.settings().get(ManagementOptions.PEER_TIMEOUT).dividedBy(5);
     }
 
     /** This node's part of the map. */
@@ -47,7 +47,7 @@ final class OwnState {
             services.add(served.put("traffic", Figures.forPeer(traffic(service))));
         }
         return Json.object()
-                .put("health", healthWord(health.get(patience)))
+                .put("health", healthWord(health.get(waitMax)))
                 .put("served", services)
                 .put("edges", recording.edges().stream().map(OwnState::edge).toList());
     }
@@ -64,16 +64,16 @@ final class OwnState {
             return json;
         }
         var _ = queues.refresh();
-        var report = health.get(patience);
+        var report = health.get(waitMax);
         json.put("health", healthWord(report));
         json.put("checks", rows(report, "checks", isTrusted));
         json.put("workers", rows(report, "workers", isTrusted));
-        json.put("queues", rows(queues.get(patience), "queues", isTrusted));
+        json.put("queues", rows(queues.get(waitMax), "queues", isTrusted));
         var methods = served.stream().flatMap(each -> each.methods().stream());
         json.put("methods", methods.map(OwnState::method).toList());
         var jobs = recording.jobs().stream().filter(job -> isOf(job, name)).toList();
         if (!jobs.isEmpty()) {
-            var _ = metrics.get(patience);
+            var _ = metrics.get(waitMax);
         }
         json.put("jobs", jobs.stream().map(job -> job(job, isTrusted)).toList());
         return json.putAll(load());

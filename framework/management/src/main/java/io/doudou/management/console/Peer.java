@@ -38,9 +38,9 @@ record Peer(
      *
      * @param scheme that of subscribers, which register only a host and a port
      */
-    static List<Peer> of(List<Sighting> sightings, String scheme) {
+    static List<Peer> of(List<Sighting> listed, String scheme) {
         var byId = new TreeMap<String, Peer>();
-        for (var seen : sightings) {
+        for (var seen : listed) {
             var isRegistered =
                     !seen.service().isEmpty() || seen.details().containsKey(Sighting.SERVICES);
             if (isRegistered && seen.status() != Sighting.Status.LEFT) {

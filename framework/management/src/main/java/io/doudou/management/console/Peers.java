@@ -151,7 +151,7 @@ final class Peers {
             foreign.values().removeIf(this::isOld);
             others.forEach(
                     (peer, asked) -> tasks.put(peer, start(peer, asked, budget, tasks.size())));
-            long endNanos = System.nanoTime() + limit.toNanos();
+            long endNanos = ticker.nanos() + limit.toNanos();
             if (ofSelf.isPresent()) {
                 replies.add(new Answer(Optional.empty(), own.to(ofSelf.get())));
             }
@@ -194,7 +194,7 @@ final class Peers {
     private Reply await(Peer peer, Future<Reply> task, long endNanos, Duration limit)
             throws InterruptedException {
         try {
-            var reply = task.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            var reply = task.get(endNanos - ticker.nanos(), TimeUnit.NANOSECONDS);
             if (reply instanceof Missing node && node.reason() == Missing.Reason.FOREIGN) {
                 foreign.putIfAbsent(peer, new Foreign(node, ticker.nanos()));
             }

@@ -64,7 +64,8 @@ class ClusterConsoleTest {
         otherBilling = billing("GDD_SERVICE_VERSION=1.1");
         orders =
                 NODES.member(
-                        "GDD_ROUTE_ROOT_PATH=/api", "GDD_SERVICE_NAME=shop",
+                        "GDD_ROUTE_ROOT_PATH=/api",
+                        "GDD_SERVICE_NAME=shop",
                         "GDD_MANAGE_PORT=" + FreePort.find(),
                         "GDD_CLIENT_RETRIES=0");
         orders.serve(service("orders", _ -> call(orders, "billing")))
@@ -237,7 +238,11 @@ class ClusterConsoleTest {
 
     @Test
     void aFailureThreeServicesAwayIsTheCauseOfItsTrace() throws Exception {
-        eventually(() -> send(orders, "GET /api/orders").status() == 500 && column(get("traces"), "traces", "errorService").contains("billing"));
+        eventually(
+                () ->
+                        send(orders, "GET /api/orders").status() == 500
+                                && column(get("traces"), "traces", "errorService")
+                                        .contains("billing"));
         assertThat(send(web, "GET /web", "X-Request-ID: order-7").status()).isGreaterThan(499);
         eventually(() -> get("trace?id=order-7").at("spans").elements().size() == 5);
         var trace = get("trace?id=order-7");
@@ -250,7 +255,8 @@ class ClusterConsoleTest {
                 .contains("charging the card");
 
         var traceId = trace.at("traceId").text();
-        assertThat(column(get("trace?id=" + traceId), "spans", "spanId")).isEqualTo(column(trace, "spans", "spanId"));
+        assertThat(column(get("trace?id=" + traceId), "spans", "spanId"))
+                .isEqualTo(column(trace, "spans", "spanId"));
         for (var search :
                 List.of(
                         "kind=failed",
