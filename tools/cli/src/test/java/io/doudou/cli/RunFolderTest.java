@@ -94,6 +94,7 @@ class RunFolderTest {
             assertThat(run.get("front door", "/user?id=1")).doesNotContain("Ada");
             assertThat(run.output()).doesNotContain("Maven");
             run.awaitResponse("console", "api/map", "service:usersvc");
+            assertThat(run.address("agents")).endsWith("/mcp");
 
             save(users, "Ada Lovelace", "Ada King");
             run.awaitResponse(ORDERS, BUYER, "buyer Ada King");

@@ -6,6 +6,7 @@ import io.doudou.cli.run.Node.State;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * The nodes of all services, and their processes. The nodes of one service load new code one after
- * the other, so the others serve meanwhile, and only one at a time updates the tables. One thread
- * changes the nodes; the processes report on others.
+ * the other, so that only one at a time updates the tables. One thread changes the nodes; the
+ * processes report on others.
  */
 final class Nodes implements AutoCloseable {
 
@@ -29,6 +30,10 @@ final class Nodes implements AutoCloseable {
     private final Map<String, LiveCommand.Load> code = new HashMap<>();
     private final Map<String, Started> processes = new HashMap<>();
     private boolean isOpen;
+
+    /** While set, no node begins to load, because its code is about to change. */
+    private boolean isUpdating;
+
     private boolean closed;
 
     private record Started(Launcher.Layout layout, ServiceProcess process) {}
@@ -88,28 +93,52 @@ final class Nodes implements AutoCloseable {
             List<Launcher.Layout> layouts,
             Map<String, LiveCommand.Load> built,
             Set<String> forced) {
-        stop(outdated(layouts));
+        var reloading = reloading(built, forced);
+        stop(outdated(layouts, reloading));
         synchronized (this) {
+            isUpdating = false;
             declare(services);
             for (var node : nodes.values()) {
-                var name = node.service.name();
-                var isNew = built.containsKey(name) && !built.get(name).equals(code.get(name));
                 if (node.process.isPresent()
-                        && (isNew || forced.contains(name) || node.state == State.DOWN)) {
+                        && (reloading.contains(node.service.name()) || node.state == State.DOWN)) {
                     node.state = State.WAITING;
                 }
             }
-            code.putAll(built);
             layouts.forEach(this::startIfNeeded);
             advance();
         }
     }
 
-    /** Forgets the processes whose libraries, settings or nodes have changed, and returns them. */
-    private synchronized List<ServiceProcess> outdated(List<Launcher.Layout> layouts) {
+    /** Takes the new code, and returns the names of the services that are to reload. */
+    private synchronized Set<String> reloading(
+            Map<String, LiveCommand.Load> built, Set<String> forced) {
+        isUpdating = true;
+        var names = new HashSet<>(forced);
+        built.forEach(
+                (name, load) -> {
+                    if (!load.equals(code.put(name, load))) {
+                        names.add(name);
+                    }
+                });
+        return names;
+    }
+
+    /**
+     * Forgets the processes whose libraries, settings or nodes have changed, and returns them. That
+     * includes one in which outdated code is still starting: nothing else stops that code from
+     * taking over the port later.
+     */
+    private synchronized List<ServiceProcess> outdated(
+            List<Launcher.Layout> layouts, Set<String> reloading) {
+        var starting =
+                nodes.values().stream()
+                        .filter(node -> node.state == State.STARTING)
+                        .filter(node -> reloading.contains(node.service.name()))
+                        .toList();
         var outdated = new ArrayList<ServiceProcess>();
         for (var started : List.copyOf(processes.values())) {
-            if (!layouts.contains(started.layout())) {
+            if (!layouts.contains(started.layout())
+                    || starting.stream().anyMatch(node -> node.isIn(started.process()))) {
                 forget(started.process(), State.WAITING);
                 outdated.add(started.process());
             }
@@ -164,7 +193,7 @@ final class Nodes implements AutoCloseable {
 
     /** Loads the code of each waiting node whose turn it is, and reports when none is left. */
     private void advance() {
-        if (!isOpen || closed) {
+        if (!isOpen || isUpdating || closed) {
             return;
         }
         for (var node : nodes.values()) {
@@ -226,7 +255,7 @@ final class Nodes implements AutoCloseable {
         List<ServiceProcess> running;
         synchronized (this) {
             closed = true;
-            running = outdated(List.of());
+            running = outdated(List.of(), Set.of());
         }
         stop(running);
     }
