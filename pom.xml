@@ -81,6 +81,7 @@
     <module>verification/simulation</module>
     <module>verification/installed</module>
     <module>verification/interop</module>
+    <module>verification/console</module>
     <module>verification/benchmarks</module>
     <module>verification/benchmarks/data</module>
     <module>verification/tidy</module>

@@ -1,0 +1,10 @@
+package io.doudou.console;
+
+import io.doudou.service.Service;
+
+/** Confirms orders. */
+@Service("mail")
+interface Mail {
+
+    String getSender();
+}
