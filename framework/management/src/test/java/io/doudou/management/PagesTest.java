@@ -220,6 +220,9 @@ class PagesTest {
             browser.await("document.querySelectorAll('.opblock').length === 5");
             browser.click("#views a");
             browser.await("document.querySelectorAll('.vertex.service').length === 2");
+            // The map would go on polling the closed proxy.
+            browser.open("about:blank");
+            browser.await("location.href === 'about:blank'");
         }
     }
 

@@ -29,8 +29,9 @@ class ConsoleTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String STOREFRONT = "[data-key='service:storefront']";
     private static final String EDGE_TO_ORDERS = ".edge[title^='storefront to orders']";
+    private static final String EDGE_TO_CATALOG = ".edge[title^='storefront to catalog']";
     private static final int TABS_MAX = 60;
-    private static final int DOUBLINGS_MAX = 7;
+    private static final int DOUBLINGS_MAX = 8;
 
     @AutoClose private Browser browser;
     @AutoClose private Bookshop shop;
@@ -51,8 +52,8 @@ class ConsoleTest {
     void theCauseOfAFailureThreeServicesAwayIsTwoClicksFromTheMap() throws Exception {
         var trace = failedCheckout("5500");
         open("");
-        browser.click(EDGE_TO_ORDERS);
-        awaitText("#panel", "storefront → orders");
+        browser.click(STOREFRONT);
+        awaitText("#panel h2", "storefront");
         browser.click("#panel .failed " + linkTo(trace));
 
         awaitText("#cause", "account 5500 is closed");
@@ -66,8 +67,8 @@ class ConsoleTest {
     void theStatementThatMadeARequestSlowIsTwoClicksFromTheMap() throws Exception {
         var trace = slowSearch();
         open("");
-        browser.click(STOREFRONT);
-        awaitText("#panel h2", "storefront");
+        browser.click(EDGE_TO_CATALOG);
+        awaitText("#panel h2", "storefront → catalog");
         browser.click("#panel .slow " + linkTo(trace));
 
         awaitText("#span", StoredCatalog.SEARCH);
@@ -98,7 +99,7 @@ class ConsoleTest {
     void theKeyboardAloneFindsTheSlowStatement() throws Exception {
         var trace = slowSearch();
         open("");
-        choose(STOREFRONT);
+        choose(EDGE_TO_CATALOG);
         awaitFocus("#panel");
         choose("#panel .slow " + linkTo(trace));
         awaitText("#span", StoredCatalog.SEARCH);
@@ -112,7 +113,7 @@ class ConsoleTest {
         var place = find(ledger) + ".style.cssText";
         var before = browser.eval(place);
         var figures = text(ledger);
-        eventually(PATIENCE, () -> shop.checkOut("5502") >= 500 && !text(ledger).equals(figures));
+        eventually(PATIENCE, () -> shop.checkOut(Bookshop.GOOD_CARD) == 200 && !text(ledger).equals(figures));
         assertThat(browser.eval(place)).isEqualTo(before);
         assertThat(hasFocus(ledger)).isTrue();
     }
@@ -154,6 +155,16 @@ class ConsoleTest {
         browser.click("td .replay");
         awaitText("main", "1 dead letter was replayed.");
         awaitText("main", "No dead letters");
+    }
+
+    @Test
+    void theViewOfAServiceHasItsCallersAndTheDocumentationOfItsNode() throws Exception {
+        open("#/service/billing");
+        awaitText("[aria-label=Methods]", "orders");
+        assertThat(text("[aria-label=Uses]")).contains("ledger");
+        browser.await("document.querySelectorAll('.chart canvas').length === 3");
+        browser.click(".actions a[href$='/go-doudou/doc']");
+        awaitText("#viewer", "Charges a card.");
     }
 
     @Test
@@ -207,10 +218,10 @@ class ConsoleTest {
         return firstOf(search);
     }
 
-    /** The slowest trace. On a busy machine, the statement must get slower to be its cause. */
+    /** The slowest trace to the catalog. On a busy machine, its statement must get slower first. */
     private String slowSearch() throws Exception {
         for (int i = 0; i < DOUBLINGS_MAX; i++) {
-            var trace = firstOf("traces?kind=slow&service=storefront");
+            var trace = firstOf("traces?kind=slow&from=service:storefront&to=service:catalog");
             if (shop.api("trace?id=" + trace).at("spans").elements().stream()
                     .anyMatch(ConsoleTest::isSlowSearch)) {
                 return trace;

@@ -48,7 +48,7 @@ function serviceColumns(edges, sort) {
     { title: "Health", cell: ({ health }) => status(health) },
     { title: "Nodes", type: "tight", cell: nodesOf },
     { title: "Version", cell: ({ versions }) => versions?.join(", ") },
-    { title: "Runtime", type: "minor", cell: ({ runtime }) => runtime },
+    { title: "Runtime", type: "minor tight", cell: ({ runtime }) => runtime },
     { title: "Uses", type: "minor", cell: ({ id }) => names(calls.get(id)?.map(({ to }) => to)) },
     ...TRAFFIC_COLUMNS,
   ].map((column) => (column.field ? sortable(column, sort) : column));

@@ -69,6 +69,8 @@ function focusSearch(event) {
 
 leaveOldPath();
 addEventListener("hashchange", redraw);
+// Charts are canvases, which do not follow the style sheets by themselves.
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
 addEventListener("keydown", focusSearch);
 document.getElementById("skip").onclick = () => main.focus();
 start(draw);

@@ -11,6 +11,7 @@ import { figures, hasErrors, hasTraffic, trafficInWords } from "./traffic.js";
 /** `chosen` has the id of a `vertex`, or `from` and `to` of an edge, or neither. */
 export function drawMap({ vertices, edges }, { width, height, boxes, lines }, chosen) {
   const starting = Map.groupBy(edges, ({ from }) => from);
+  const receiving = new Set(edges.filter((edge) => edge.from.startsWith("topic:") && hasTraffic(edge)).map(({ to }) => to));
   const position = ({ id }) => boxes.get(id).x + boxes.get(id).y;
   return [
     h("svg", { class: "lines", width, height, "aria-hidden": "true" },
@@ -18,7 +19,7 @@ export function drawMap({ vertices, edges }, { width, height, boxes, lines }, ch
       edges.map((edge) => line(edge, lines.get(edgeId(edge)), chosen))),
     // The Tab key follows the calls: each vertex, then the edges that leave it.
     vertices.toSorted((one, other) => position(one) - position(other)).map((vertex) => [
-      card(vertex, boxes.get(vertex.id), chosen),
+      card({ ...vertex, isReceiving: receiving.has(vertex.id) }, boxes.get(vertex.id), chosen),
       starting.get(vertex.id)?.map((edge) => label(edge, lines.get(edgeId(edge)), chosen)),
     ]),
   ];
@@ -74,7 +75,8 @@ function subtitle(vertex) {
 
 function served(vertex) {
   if (!hasTraffic(vertex)) {
-    return h("span", { class: "served idle" }, vertex.foreign ? "Reports no figures" : "No requests");
+    const isSilent = vertex.foreign || vertex.health === "unknown";
+    return h("span", { class: "served idle" }, isSilent ? "Reports no figures" : vertex.isReceiving ? "Receives events" : "No requests");
   }
   const { rate, errors, p99 } = figures(vertex);
   return h("span", { class: "served" },

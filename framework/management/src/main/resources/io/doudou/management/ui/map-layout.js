@@ -35,7 +35,9 @@ function sortedBy(items, key) {
 function placeAll({ vertices, edges }, direction) {
   const ends = new Set(edges.flatMap(({ from, to }) => [from, to]));
   const { true: linked = [], false: single = [] } = Object.groupBy(vertices, ({ id }) => ends.has(id));
-  const drawing = linked.length > 0 ? place({ vertices: linked, edges }, direction) : { width: 0, height: -GAP, boxes: new Map(), lines: new Map() };
+  const drawing = linked.length > 0
+    ? place({ vertices: linked, edges }, direction)
+    : { width: 0, height: -GAP, boxes: new Map(), lines: new Map() };
   const [across, down] = [SERVICE.width + GAP, SERVICE.height + GAP];
   const columns = Math.min(single.length, Math.max(Math.floor(drawing.width / across), Math.ceil(Math.sqrt(single.length))));
   single.forEach((vertex, at) => drawing.boxes.set(vertex.id, {

@@ -1,10 +1,11 @@
 // Moves and scales a drawing in its frame: by dragging, the wheel, two fingers or the keyboard.
 
-const SCALE_MIN = 0.15;
+const SCALE_MIN = 0.08;
 const SCALE_MAX = 2;
 const FITTED_MAX = 1.1;
 const READABLE_MIN = 0.55;
-const MARGIN = 28;
+const PHONE_WIDTH_MAX = 560;
+const MARGIN = 32;
 const TOOLBAR = 60;
 const STEP = 60;
 
@@ -49,11 +50,13 @@ export class PanZoom {
     this.#centre(Math.max(SCALE_MIN, fittingScale(this.#size, this.#frame)));
   }
 
-  /** A drawing that would be too small to read begins with its top. */
+  /** On a phone, a drawing that would be too small to read begins with its top. */
   #start() {
-    const scale = fittingScale(this.#size, this.#frame);
-    this.#centre(Math.max(READABLE_MIN, scale));
-    if (scale < READABLE_MIN) this.#move(0, Math.max(0, TOOLBAR - this.#y));
+    this.fit();
+    if (this.#scale < READABLE_MIN && this.#frame.clientWidth <= PHONE_WIDTH_MAX) {
+      this.#centre(READABLE_MIN);
+      this.#move(0, Math.max(0, TOOLBAR - this.#y));
+    }
     this.#isFitted = true;
   }
 

@@ -65,8 +65,8 @@ export function jobs({ name: service, jobs = [] }) {
     { title: "Last run", cell: lastRun },
     { title: "Last success", cell: ({ lastSuccessAt }) => isoTime(lastSuccessAt) },
     { title: "Next run", cell: ({ nextAt }) => isoTime(nextAt) },
-    { title: "Runs", type: "number", cell: ({ runs }) => runs?.toLocaleString("en") },
-    { title: "Failures", type: "number", cell: ({ failures }) => (failures > 0 ? h("b", { class: "bad" }, number(failures)) : failures?.toString()) },
+    { title: "Runs", type: "number", cell: ({ runs }) => number(runs) },
+    { title: "Failures", type: "number", cell: ({ failures }) => h("span", { class: failures > 0 && "bad" }, number(failures)) },
   ], jobs, ({ name, node }) => `${name} ${node}`));
 }
 

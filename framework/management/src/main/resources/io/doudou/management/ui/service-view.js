@@ -8,13 +8,15 @@ import { icon } from "./icons.js";
 import { read } from "./live.js";
 import { heading, loaded, note, status } from "./parts.js";
 import { queues } from "./queues.js";
-import { href, search } from "./router.js";
+import { href, pageOf, search } from "./router.js";
 import { jobs, methods, neighbours, nodes } from "./service-tables.js";
 import { historyOf, nodesOf, readSystem, services } from "./system.js";
 import { millis, trafficTiles } from "./traffic.js";
 
 /** The field and format of each chart, in the order of the tiles. */
 const CHARTS = [["rate", rate], ["errorShare", percent], ["p99", millis]];
+
+const REGISTRY_POLL_MILLIS = 10000;
 
 export function title({ name }) {
   return name;
@@ -51,10 +53,17 @@ function head(service, vertex) {
     service.hasDocument && button("document", "Documentation", documentation(service)));
 }
 
-/** The page of this node can also call the operations; of another node it shows the document. */
+/**
+ * A node's own page can also call the operations. The browser may not reach other machines, so this
+ * node shows their documents.
+ */
 function documentation({ name, nodes, answeredBy }) {
-  const isHere = nodes.some(({ node }) => node === answeredBy);
-  return isHere ? "doc" : `doc${search({ docUrl: endpoint("openapi", { service: name }) })}`;
+  if (nodes.some(({ node }) => node === answeredBy)) return "doc";
+  const nearby = read("registry.json", { every: REGISTRY_POLL_MILLIS }).data?.nodes
+    .filter(({ services, status }) => status === "up" && services.includes(name))
+    .map(({ address, pages = address }) => pageOf(pages, "doc"))
+    .find((page) => page.startsWith(`${location.protocol}//${location.hostname.replace(/^localhost$/, "127.0.0.1")}:`));
+  return nearby ?? `doc${search({ docUrl: endpoint("openapi", { service: name }) })}`;
 }
 
 function charts(vertex) {

@@ -42,16 +42,16 @@ function list({ settings, nodes }, filter, only) {
   const serving = new Map(nodes.map(({ node, services }) => [node, services.join(", ")]));
   return table([
     { title: "Setting", type: "code key", cell: ({ key, differs }) => [key, " ", differs && status("differs", "warning")] },
-    { title: "Value", cell: ({ values }) => values.map((each) => value(each, values.length > 1 || each.nodes.length < nodes.length, serving)) },
+    { title: "Value", cell: ({ values }) => values.map((each) => value(each, serving)) },
     { title: "Must be", type: "minor rule", cell: ({ rule }) => rule },
   ], found, ({ key }) => key, ({ chosen }) => chosen && "chosen");
 }
 
-function value({ value, origin, nodes }, isOfSome, serving) {
+function value({ value, origin, nodes }, serving) {
   const names = nodes.map((node) => `${node} (${serving.get(node)})`);
   const where = nodes.length > NAMED_MAX ? count(nodes.length, "node") : names.join(", ");
   return h("p", { class: "value" },
     value ? h("code", null, value) : h("i", { class: "quiet" }, "empty"),
     origin !== "the default" && tag(origin, "accent"),
-    isOfSome && h("span", { class: "quiet", title: names.join("\n") }, `on ${where}`));
+    nodes.length < serving.size && h("span", { class: "quiet", title: names.join("\n") }, `on ${where}`));
 }

@@ -27,8 +27,13 @@ export function draw({ query }) {
       searchField("route", "Route"), searchField("status", "Status"), searchField("id", "Request id or trace id"),
       to && edgeFilter(from, to)),
     h("div", { class: "card", key: "list" }, loaded(readTraces({ ...filter, kind, max: LISTED_MAX }), ({ traces }) =>
-      traces.length > 0 ? traceList(traces) : nothing(kind, filter))),
+      traces.length > 0 ? [columnTitles(), traceList(traces)] : nothing(kind, filter))),
   ];
+}
+
+function columnTitles() {
+  return h("div", { class: "trace-columns", "aria-hidden": "true" },
+    ["Status", "Request, event or job", "Service", "Time", "Duration"].map((text) => h("span", null, text)));
 }
 
 function edgeFilter(from, to) {
