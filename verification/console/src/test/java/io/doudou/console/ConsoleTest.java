@@ -113,7 +113,9 @@ class ConsoleTest {
         var place = find(ledger) + ".style.cssText";
         var before = browser.eval(place);
         var figures = text(ledger);
-        eventually(PATIENCE, () -> shop.checkOut(Bookshop.GOOD_CARD) == 200 && !text(ledger).equals(figures));
+        eventually(
+                PATIENCE,
+                () -> shop.checkOut(Bookshop.GOOD_CARD) == 200 && !text(ledger).equals(figures));
         assertThat(browser.eval(place)).isEqualTo(before);
         assertThat(hasFocus(ledger)).isTrue();
     }

@@ -26,8 +26,10 @@ export function spanDetails(span) {
     ])));
 }
 
-function attributes({ attributes: { sql, outside, node, ...others } = {} }) {
-  return [["Called node", node], ...Object.entries(others).map(([name, value]) => [name[0].toUpperCase() + name.slice(1), value])];
+/** Without those that the view shows in another way. */
+function attributes({ attributes = {} }) {
+  return Object.entries(attributes).filter(([name]) => name !== "sql" && name !== "outside")
+    .map(([name, value]) => [name === "node" ? "Called node" : name.charAt(0).toUpperCase() + name.slice(1), value]);
 }
 
 function part(title, content) {
