@@ -1,18 +1,30 @@
 package io.doudou.gateway;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.gateway.routing.GatewayRoutes;
+import io.doudou.http.HttpOptions;
+import io.doudou.http.MediaType;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.plugin.Trust;
+import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +79,37 @@ class PublicPortTest {
                                         "Basic " + login)
                                 .body())
                 .contains("GDD_GATEWAY_STATIC");
+    }
+
+    @Test
+    void tlsEndsAtTheGatewayAndTheServiceKnowsOfIt(@TempDir Path folder) throws Exception {
+        var scheme =
+                Route.of(
+                        "Scheme",
+                        "GET",
+                        "/scheme",
+                        it -> Response.content("text/plain", it.scheme()));
+        cluster.join(Map.of("GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1"))
+                .serve(
+                        Routes.of("scheme", getClass())
+                                .route(scheme.producing(MediaType.ANY).asPublic()))
+                .start();
+        var own = Certificate.make(folder, "ip:127.0.0.1");
+        var tls =
+                Map.of(
+                        "GDD_HTTP_TLS_CERTIFICATE",
+                        "" + own.certificate(),
+                        "GDD_HTTP_TLS_KEY",
+                        "" + own.key());
+        var gateway = Gateway.on(cluster.join(tls)).start();
+        var trust = Trust.context(gateway.settings(), HttpOptions.TLS_CERTIFICATE);
+        var request = HttpRequest.newBuilder(URI.create(gateway.address() + "/scheme")).build();
+
+        try (var http = HttpClient.newBuilder().sslContext(trust).build()) {
+            eventually(() -> http.send(request, BodyHandlers.ofString()).statusCode() == 200);
+
+            assertThat(http.send(request, BodyHandlers.ofString()).body()).isEqualTo("https");
+        }
     }
 
     @Test

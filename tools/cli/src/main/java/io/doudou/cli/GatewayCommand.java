@@ -1,6 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.app.ApplicationOptions;
 import io.doudou.cli.cluster.Seed;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
@@ -43,6 +42,8 @@ final class GatewayCommand implements Callable<Integer> {
     private static final String MAIN = "io.doudou.gateway.program.GatewayMain";
     private static final List<Coordinates> BUNDLED =
             List.of(Coordinates.ofModule("gossip"), Coordinates.ofModule("mdns"));
+    private static final Option<String> REGISTRY =
+            Option.text("GDD_REGISTRY", "").orKey("MICRO_REGISTRY");
     private static final Option<String> SEED = Option.text("GDD_MEM_SEED", "");
     private static final Option<String> GOSSIP_PORT = Option.text("GDD_MEM_PORT", "");
 
@@ -75,7 +76,7 @@ final class GatewayCommand implements Callable<Integer> {
     /** The gateway and the plugins of its registries; it reports an unknown name itself. */
     private List<Path> classPath(Settings settings) {
         var plugins =
-                Stream.of(settings.get(ApplicationOptions.REGISTRY).split(","))
+                Stream.of(settings.get(REGISTRY).split(","))
                         .flatMap(name -> Features.named(name.strip()).stream())
                         .map(Feature::libraries)
                         .flatMap(List::stream)
@@ -97,7 +98,7 @@ final class GatewayCommand implements Callable<Integer> {
         if (!context.environment().containsKey("GDD_SERVICE_NAME")) {
             program = program.with("GDD_SERVICE_NAME", "gateway");
         }
-        if (!settings.get(ApplicationOptions.REGISTRY).isEmpty()) {
+        if (!settings.get(REGISTRY).isEmpty()) {
             return program;
         }
         program = program.with("GDD_REGISTRY", "gossip");
