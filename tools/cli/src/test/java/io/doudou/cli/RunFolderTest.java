@@ -35,6 +35,8 @@ class RunFolderTest {
             @io.doudou.service.Public
             @Service
             interface Buyers {
+                /** Names the buyer. */
+                @io.doudou.service.Tool
                 String getBuyer(boolean crash);
             }
 
@@ -92,6 +94,12 @@ class RunFolderTest {
             run.awaitResponse("front door", BUYER, "buyer Ada Lovelace");
             run.awaitResponse("front door", "/", "<h1>Shop</h1>");
             assertThat(run.get("front door", "/user?id=1")).doesNotContain("Ada");
+            run.awaitTool(
+                    run.address("front door") + "/mcp",
+                    "buyers_getBuyer",
+                    "{\"crash\":false}",
+                    "buyer Ada");
+            run.awaitTool(run.address("agents"), "console_traces", "{}", "GET /buyer");
             assertThat(run.output()).doesNotContain("Maven");
             run.awaitResponse("console", "api/map", "service:usersvc");
             assertThat(run.address("agents")).endsWith("/mcp");

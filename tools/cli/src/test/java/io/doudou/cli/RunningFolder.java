@@ -69,6 +69,24 @@ final class RunningFolder implements AutoCloseable {
         await(path + " with " + text, () -> wanted.matcher(get(name, path)).lookingAt());
     }
 
+    /** Repeats the call of a tool until its result has this text. */
+    void awaitTool(String url, String tool, String arguments, String text) throws Exception {
+        var message =
+                """
+                {"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"%s","arguments":%s}}
+                """
+                        .formatted(tool, arguments);
+        var request =
+                HttpRequest.newBuilder(URI.create(url))
+                        .timeout(TIMEOUT)
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(message))
+                        .build();
+        await(
+                tool + " with " + text,
+                () -> client.send(request, BodyHandlers.ofString()).body().contains(text));
+    }
+
     private <X extends Exception> void await(String what, Eventually.Condition<X> condition)
             throws X {
         try {
