@@ -84,21 +84,21 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
     }
 
     /** Starts a gateway, with its default settings, that passes {@code /user} on to an address. */
-    static ServerProcess doudou(String upstream) {
+    static ServerProcess doudou(String upstream, List<String> jvm) {
         var settings =
                 Map.of(
                         "GDD_HOST",
                         "127.0.0.1",
                         "GDD_GATEWAY_PREFIXES",
                         "/user=http://" + upstream + " keep");
-        return ServerProcess.start("front-door", settings);
+        return ServerProcess.start("front-door", jvm, settings, BenchRequest.getUser());
     }
 
     private void requests() throws IOException {
         report.line("the load comes from %s", generator.name());
         var folder = Files.createTempDirectory("bench-gateway");
         try (var upstream = ServerProcess.start("baseline", Map.of());
-                var ours = doudou(upstream.address());
+                var ours = doudou(upstream.address(), List.of());
                 var haproxy =
                         configured(
                                 "haproxy",

@@ -1,5 +1,7 @@
 package io.doudou.benchmarks;
 
+import java.util.List;
+
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import java.io.IOException;
@@ -22,7 +24,13 @@ record OpenConnections(Report report) {
     /** The gateway needs two files for each connection, and so many for itself. */
     private static final int OTHER_FILES = 200;
 
-    private static final int TIMEOUT_MILLIS = 60_000;
+    /** The collector that the JVM chooses in a small container, with little space for garbage. */
+private static final List<String> SMALL_JVM = List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmn16m");
+
+/** How many connections are being opened at a time. */
+private static final int OPENING_MAX = 50;
+
+private static final int TIMEOUT_MILLIS = 60_000;
     private static final String UPGRADE = "Upgrade: websocket";
 
     /** A binary frame with one byte. */
@@ -52,7 +60,7 @@ record OpenConnections(Report report) {
         report.progress(name);
         var sockets = new ArrayList<Socket>();
         try (var upstream = ServerProcess.start("holder", Map.of());
-                var gateway = GatewayBench.doudou(upstream.address())) {
+                var gateway = GatewayBench.doudou(upstream.address(), SMALL_JVM)) {
             try {
                 for (int i = 0; i < count; i++) {
                     var socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port());
@@ -60,8 +68,9 @@ record OpenConnections(Report report) {
                     socket.setSoTimeout(TIMEOUT_MILLIS);
                     socket.getOutputStream()
                             .write(BenchRequest.getUser().bytes(gateway.port(), headers));
-                    expect(socket, message);
-                }
+if (i >= OPENING_MAX) { expect(sockets.get(i - OPENING_MAX), message); }
+}
+for (var socket : sockets.subList(Math.max(0, count - OPENING_MAX), count)) { expect(socket, message); }
                 // A last request makes the server send a message on each, which proves them open.
                 try (var last = new Socket(InetAddress.getLoopbackAddress(), upstream.port())) {
                     last.getOutputStream().write(BenchRequest.get("/all").bytes(upstream.port()));

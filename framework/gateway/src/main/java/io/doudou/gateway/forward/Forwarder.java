@@ -31,7 +31,7 @@ public final class Forwarder implements Fallback {
     private final Dispatcher dispatcher;
     private final Router router;
     private final ClientHeaders clientHeaders;
-    private final SocketHandshake handshake;
+    
     private final Forwarding.Shared shared;
     private final long wholeBytesMax;
 
@@ -41,7 +41,7 @@ public final class Forwarder implements Fallback {
         this.router = router;
         this.clientHeaders =
                 new ClientHeaders(AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES)));
-        this.handshake =
+        var handshake =
                 new SocketHandshake(
                         CorsOrigins.of(
                                 settings.get(HttpOptions.CORS_ORIGINS),
@@ -50,7 +50,7 @@ public final class Forwarder implements Fallback {
                 new Forwarding.Shared(
                         parts.clients().relays(nodes),
                         router,
-                        ServiceHeaders.create(),
+                        ServiceHeaders.create(), handshake,
                         parts.server().budget(),
                         settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
                         parts.ticker());
@@ -121,7 +121,7 @@ public final class Forwarder implements Fallback {
         shared.headers().checkNoLoop(head.headers());
         ClientHeaders.checkUnambiguous(head.headers());
         if (kind == Kind.WEBSOCKET) {
-            handshake.admit(head.headers(), bodyBytes, forward.destination().keepsHost());
+            shared.handshake().admit(head.headers(), bodyBytes);
         }
         var filtered = forward.entry().endpoint(dispatcher, true);
         var forwarding = new Forwarding(shared, head, kind, forward.destination(), filtered);
@@ -135,7 +135,7 @@ public final class Forwarder implements Fallback {
     }
 
     private Endpoint.Intake intake(HeaderList headers, Kind kind, long bodyBytes) {
-        if (kind == Kind.GRPC || (bodyBytes < 0 && ServiceResponses.hasLines(headers))) {
+        if (kind == Kind.GRPC || ServiceResponses.hasLines(headers)) {
             return Endpoint.Intake.FRAMES;
         }
         var isSmall = bodyBytes >= 0 && bodyBytes <= wholeBytesMax;

@@ -50,7 +50,7 @@ final class Forwarding implements Handler {
     record Shared(
             RelayClients clients,
             Router router,
-            ServiceHeaders headers,
+            ServiceHeaders headers, SocketHandshake handshake,
             MemoryBudget budget,
             long timeoutNanos,
             Ticker ticker) {}
@@ -128,10 +128,11 @@ final class Forwarding implements Handler {
         closeRelay();
         var sent = relay(request);
         relay = sent;
-        if (kind == Kind.WEBSOCKET) {
-            hasLoginEnded = loginEnd(shared.ticker());
-        }
         var headers = shared.headers().of(request, kind, destination);
+if (kind == Kind.WEBSOCKET) {
+hasLoginEnded = loginEnd(shared.ticker());
+shared.handshake().hideOrigin(headers, destination.keepsHost());
+}
         var outgoing =
                 new Outgoing(
                         filtered.route().name(),

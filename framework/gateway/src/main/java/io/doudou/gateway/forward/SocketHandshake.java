@@ -18,10 +18,9 @@ record SocketHandshake(CorsOrigins origins) {
      * Removes the credentials that a page of another origin may not send, and makes a token among
      * the subprotocols known to the login.
      *
-     * @param keepsHost whether the service can compare the origin with the host
      * @throws Fault 403 for a page of an origin that may not connect, 400 if there is a body
      */
-    void admit(HeaderList headers, long bodyBytes, boolean keepsHost) {
+    void admit(HeaderList headers, long bodyBytes) {
         if (bodyBytes != 0) {
             throw new Fault(
                     400, "request.malformed", "A request for a WebSocket must have no body.");
@@ -32,15 +31,21 @@ record SocketHandshake(CorsOrigins origins) {
                 headers.remove(credential);
             }
         }
-        var origin = headers.get(HeaderNames.ORIGIN);
-        if (origin != null && (!keepsHost || origins.isAllowed(origin))) {
-            // The service does not know the gateway's origins, and would refuse the page.
-            headers.remove(HeaderNames.ORIGIN);
-        }
+        
         var protocols = HopByHop.members(headers, "Sec-WebSocket-Protocol");
         var bearer = protocols.indexOf("bearer");
         if (bearer >= 0 && bearer + 1 < protocols.size()) {
             headers.set("Authorization", "Bearer " + protocols.get(bearer + 1));
         }
     }
+
+/**
+ * Removes an origin that was admitted here, but that the service would refuse as another one.
+ *
+ * @param keepsHost whether the service gets the host that the page has named
+ */
+void hideOrigin(HeaderList forService, boolean keepsHost) {
+var origin = forService.get(HeaderNames.ORIGIN);
+if (origin != null && (!keepsHost || origins.isAllowed(origin))) { forService.remove(HeaderNames.ORIGIN); }
+}
 }

@@ -50,7 +50,10 @@ final class BodySender {
     /** The smallest buffer that a body is read into. */
     private static final int READ_MIN = 1 << 10;
 
-    private static final long NEVER = Long.MAX_VALUE;
+    /** The same for a gateway, which may have thousands of silent streams. */
+private static final int SMALL_READ_MIN = 256;
+
+private static final long NEVER = Long.MAX_VALUE;
 
     private static final FieldList NONE = FieldList.of();
 
@@ -69,11 +72,13 @@ final class BodySender {
     private volatile long grantAfterBytes = NEVER;
     private volatile int granted;
     private volatile boolean isAborted;
+private volatile @Nullable Thread copier;
     private volatile FieldList trailers = NONE;
 
     // Confined to the handler's thread.
     private int allowance;
     private int readBytes;
+private int readBytesMin = READ_MIN;
     private long handedBytes;
 
     // Confined to the event loop.
@@ -154,10 +159,14 @@ final class BodySender {
         trailers = FieldList.from(end.trailers());
     }
 
-    /** Begins with the smallest buffer, for a body that may be silent for long. */
-    void beginSmall() {
-        readBytes = READ_MIN;
-    }
+    /** Uses the smallest buffers, for a body that may be silent for long. */
+void readSmall() {
+readBytesMin = SMALL_READ_MIN;
+readBytes = SMALL_READ_MIN;
+}
+
+/** Called before it copies by a thread other than the handler's, which the exchange interrupts. */
+void interruptAtAbort() { copier = Thread.currentThread(); }
 
     /** Sets the trailers. The frames of a protocol replace them with their own. */
     void setTrailers(FieldList headers) {
@@ -179,7 +188,7 @@ final class BodySender {
         }
         if (count > 0) { // An empty chunk would end the body.
             write(chunk, count);
-            readBytes = Math.clamp(2L * count, READ_MIN, ALLOWANCE_MAX);
+            readBytes = Math.clamp(2L * count, readBytesMin, ALLOWANCE_MAX);
         }
         return count;
     }
@@ -196,6 +205,8 @@ final class BodySender {
         isAborted = true;
         releaseSpare();
         writer.wake();
+var thread = copier;
+if (thread != null) { thread.interrupt(); }
     }
 
     /** On the loop: nothing more is sent. */

@@ -130,7 +130,8 @@ record HandlerTask(
             close(body);
             return exchange.errors().response(MemoryBudget.exhausted());
         }
-        try {
+        var isHandedOver = false;
+try {
             var size = body.size().orElse(RequestHead.UNKNOWN);
             var type = FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE);
             // Heartbeats and error lines are up to the server that makes the stream.
@@ -138,20 +139,38 @@ record HandlerTask(
             var pieces = body.content() instanceof PieceStream stream ? stream : null;
             var out = new BodySender(exchange::onLoop, connection, budget, format, pieces, size);
             out.setTrailers(response.trailers());
-            if (exchange.relays() && size < 0) {
-                out.beginSmall();
-            }
+            var isOpenEnded = exchange.relays() && size < 0;
+if (isOpenEnded) { out.readSmall(); }
             if (!exchange.onLoop(() -> exchange.beginStream(response, size, out))) {
                 out.abort();
             }
-            copy(body, out);
-            return null;
-        } finally {
-            budget.giveBack(heldBytes);
-        }
-    }
+            if (isOpenEnded && isEvents(type) && !(request.body() instanceof Body.Stream)) {
+copyOnNewThread(exchange, body, out, budget, heldBytes);
+isHandedOver = true;
+} else {
+copy(exchange, body, out);
+}
+return null;
+} finally {
+if (!isHandedOver) { budget.giveBack(heldBytes); }
+}
+}
 
-    private void copy(Body.Stream body, BodySender out) {
+private static boolean isEvents(@Nullable String type) { return ItemFormat.of(type) != null; }
+
+/**
+ * A virtual thread keeps the memory of the deepest stack on which it has waited. For a stream that a
+ * gateway passes on, that is much of what it costs for hours.
+ */
+private static void copyOnNewThread(ServerExchange exchange, Body.Stream body, BodySender out, MemoryBudget budget, long heldBytes) {
+Runnable copying = () -> {
+out.interruptAtAbort();
+try { copy(exchange, body, out); } finally { budget.giveBack(heldBytes); }
+};
+Thread.ofVirtual().start(copying);
+}
+
+    private static void copy(ServerExchange exchange, Body.Stream body, BodySender out) {
         try {
             if (!exchange.isHead()) {
                 out.copy(body.content());

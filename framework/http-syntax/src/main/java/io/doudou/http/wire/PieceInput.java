@@ -12,7 +12,9 @@ import java.util.Objects;
  */
 public abstract class PieceInput extends InputStream {
 
-    private byte[] piece = {};
+    private static final byte[] NOTHING = {};
+
+private byte[] piece = NOTHING;
     private int at;
 
     /** Creates an unread stream. */
@@ -41,7 +43,12 @@ public abstract class PieceInput extends InputStream {
         var count = Math.min(length, unread());
         System.arraycopy(piece, at, into, from, count);
         at += count;
-        return count;
+if (at == piece.length) {
+// A stream may be silent for hours after a large piece.
+piece = NOTHING;
+at = 0;
+}
+return count;
     }
 
     /** How many bytes of the piece are left. */
