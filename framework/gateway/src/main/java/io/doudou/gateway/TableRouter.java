@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -43,7 +44,14 @@ final class TableRouter implements Router {
             String method,
             String pattern,
             Optional<Access> rule,
-            boolean hasFixedAddress) {}
+            boolean hasFixedAddress) {
+
+        /** Only of texts, which keep their hashes, because every request looks one up. */
+        @Override
+        public int hashCode() {
+            return Objects.hash(service, method, pattern);
+        }
+    }
 
     TableRouter(GatewayRoutes routes, LoginRelay login, Optional<Path> staticFolder) {
         this.routes = routes;

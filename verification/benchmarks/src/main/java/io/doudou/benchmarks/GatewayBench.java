@@ -111,7 +111,7 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
                                 "nginx",
                                 NGINX,
                                 "sed \"s/PORT/$PORT/\" nginx.in >nginx.conf && exec nginx -e stderr"
-                                    + " -p . -c nginx.conf",
+                                        + " -p . -c nginx.conf",
                                 folder,
                                 upstream);
                 var spring = spring(upstream)) {

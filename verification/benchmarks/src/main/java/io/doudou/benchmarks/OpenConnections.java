@@ -1,7 +1,5 @@
 package io.doudou.benchmarks;
 
-import java.util.List;
-
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import java.io.IOException;
@@ -13,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -25,12 +24,12 @@ record OpenConnections(Report report) {
     private static final int OTHER_FILES = 200;
 
     /** The collector that the JVM chooses in a small container, with little space for garbage. */
-private static final List<String> SMALL_JVM = List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmn16m");
+    private static final List<String> SMALL_JVM = List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmn16m");
 
-/** How many connections are being opened at a time. */
-private static final int OPENING_MAX = 50;
+    /** How many connections are being opened at a time. */
+    private static final int OPENING_MAX = 50;
 
-private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final String UPGRADE = "Upgrade: websocket";
 
     /** A binary frame with one byte. */
@@ -68,9 +67,13 @@ private static final int TIMEOUT_MILLIS = 60_000;
                     socket.setSoTimeout(TIMEOUT_MILLIS);
                     socket.getOutputStream()
                             .write(BenchRequest.getUser().bytes(gateway.port(), headers));
-if (i >= OPENING_MAX) { expect(sockets.get(i - OPENING_MAX), message); }
-}
-for (var socket : sockets.subList(Math.max(0, count - OPENING_MAX), count)) { expect(socket, message); }
+                    if (i >= OPENING_MAX) {
+                        expect(sockets.get(i - OPENING_MAX), message);
+                    }
+                }
+                for (var socket : sockets.subList(Math.max(0, count - OPENING_MAX), count)) {
+                    expect(socket, message);
+                }
                 // A last request makes the server send a message on each, which proves them open.
                 try (var last = new Socket(InetAddress.getLoopbackAddress(), upstream.port())) {
                     last.getOutputStream().write(BenchRequest.get("/all").bytes(upstream.port()));
@@ -132,8 +135,8 @@ for (var socket : sockets.subList(Math.max(0, count - OPENING_MAX), count)) { ex
                 send(
                         socket,
                         "HTTP/1.1 200 \r\n"
-                            + "Content-Type: text/event-stream\r\n"
-                            + "Transfer-Encoding: chunked\r\n\r\n"
+                                + "Content-Type: text/event-stream\r\n"
+                                + "Transfer-Encoding: chunked\r\n\r\n"
                                 + EVENT);
             } else {
                 respond(socket, request.startsWith("GET /all") ? held : Map.of());

@@ -31,7 +31,7 @@ public final class Forwarder implements Fallback {
     private final Dispatcher dispatcher;
     private final Router router;
     private final ClientHeaders clientHeaders;
-    
+
     private final Forwarding.Shared shared;
     private final long wholeBytesMax;
 
@@ -50,7 +50,8 @@ public final class Forwarder implements Fallback {
                 new Forwarding.Shared(
                         parts.clients().relays(nodes),
                         router,
-                        ServiceHeaders.create(), handshake,
+                        ServiceHeaders.create(),
+                        handshake,
                         parts.server().budget(),
                         settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
                         parts.ticker());

@@ -50,7 +50,8 @@ final class Forwarding implements Handler {
     record Shared(
             RelayClients clients,
             Router router,
-            ServiceHeaders headers, SocketHandshake handshake,
+            ServiceHeaders headers,
+            SocketHandshake handshake,
             MemoryBudget budget,
             long timeoutNanos,
             Ticker ticker) {}
@@ -129,10 +130,10 @@ final class Forwarding implements Handler {
         var sent = relay(request);
         relay = sent;
         var headers = shared.headers().of(request, kind, destination);
-if (kind == Kind.WEBSOCKET) {
-hasLoginEnded = loginEnd(shared.ticker());
-shared.handshake().hideOrigin(headers, destination.keepsHost());
-}
+        if (kind == Kind.WEBSOCKET) {
+            hasLoginEnded = loginEnd(shared.ticker());
+            shared.handshake().hideOrigin(headers, destination.keepsHost());
+        }
         var outgoing =
                 new Outgoing(
                         filtered.route().name(),

@@ -31,7 +31,7 @@ record SocketHandshake(CorsOrigins origins) {
                 headers.remove(credential);
             }
         }
-        
+
         var protocols = HopByHop.members(headers, "Sec-WebSocket-Protocol");
         var bearer = protocols.indexOf("bearer");
         if (bearer >= 0 && bearer + 1 < protocols.size()) {
@@ -39,13 +39,15 @@ record SocketHandshake(CorsOrigins origins) {
         }
     }
 
-/**
- * Removes an origin that was admitted here, but that the service would refuse as another one.
- *
- * @param keepsHost whether the service gets the host that the page has named
- */
-void hideOrigin(HeaderList forService, boolean keepsHost) {
-var origin = forService.get(HeaderNames.ORIGIN);
-if (origin != null && (!keepsHost || origins.isAllowed(origin))) { forService.remove(HeaderNames.ORIGIN); }
-}
+    /**
+     * Removes an origin that was admitted here, but that the service would refuse as another one.
+     *
+     * @param keepsHost whether the service gets the host that the page has named
+     */
+    void hideOrigin(HeaderList forService, boolean keepsHost) {
+        var origin = forService.get(HeaderNames.ORIGIN);
+        if (origin != null && (!keepsHost || origins.isAllowed(origin))) {
+            forService.remove(HeaderNames.ORIGIN);
+        }
+    }
 }

@@ -38,6 +38,9 @@ final class ClosedPaths {
 
     /** Whether a path, still encoded and without its query, must not be forwarded. */
     static boolean isClosed(String path) {
+        if (isPlain(path) && !hasClosedWord(path)) {
+            return false;
+        }
         var segments = new ArrayList<>(segments(path));
         if (isAmbiguous(path, segments)) {
             return true;
@@ -50,6 +53,28 @@ final class ClosedPaths {
                     || (i == 0 && FIRST.contains(name))
                     || (i > 0 && segments.get(i - 1).equals("debug") && BELOW_DEBUG.contains(name))
                     || GRPC_SERVICES.stream().anyMatch(segment::startsWith)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether all servers read the path alike, as they do most paths. */
+    private static boolean isPlain(String path) {
+        for (int i = 0; i < path.length(); i++) {
+            var c = path.charAt(i);
+            if ((c < 'a' || c > 'z') && (c < '0' || c > '9') && "/-_".indexOf(c) < 0) {
+                return false;
+            }
+        }
+        return !path.contains("//");
+    }
+
+    private static boolean hasClosedWord(String plainPath) {
+        for (var segment : plainPath.split("/", -1)) {
+            if (FIRST.contains(segment)
+                    || ANYWHERE.contains(segment)
+                    || BELOW_DEBUG.contains(segment)) {
                 return true;
             }
         }

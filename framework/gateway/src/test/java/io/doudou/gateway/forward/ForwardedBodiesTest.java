@@ -99,7 +99,12 @@ class ForwardedBodiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", Stage.CHUNKED + "\r\n", Stage.CHUNKED + "Content-Type: text/event-stream\r\n\r\n"})
+    @ValueSource(
+            strings = {
+                "",
+                Stage.CHUNKED + "\r\n",
+                Stage.CHUNKED + "Content-Type: text/event-stream\r\n\r\n"
+            })
     void aClientThatLeavesCancelsTheCall(String beginning) throws Exception {
         var begun = new CountDownLatch(1);
         var cancelled = new CompletableFuture<Boolean>();

@@ -51,9 +51,9 @@ final class BodySender {
     private static final int READ_MIN = 1 << 10;
 
     /** The same for a gateway, which may have thousands of silent streams. */
-private static final int SMALL_READ_MIN = 256;
+    private static final int SMALL_READ_MIN = 256;
 
-private static final long NEVER = Long.MAX_VALUE;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private static final FieldList NONE = FieldList.of();
 
@@ -72,13 +72,13 @@ private static final long NEVER = Long.MAX_VALUE;
     private volatile long grantAfterBytes = NEVER;
     private volatile int granted;
     private volatile boolean isAborted;
-private volatile @Nullable Thread copier;
+    private volatile @Nullable Thread copier;
     private volatile FieldList trailers = NONE;
 
     // Confined to the handler's thread.
     private int allowance;
     private int readBytes;
-private int readBytesMin = READ_MIN;
+    private int readBytesMin = READ_MIN;
     private long handedBytes;
 
     // Confined to the event loop.
@@ -160,13 +160,17 @@ private int readBytesMin = READ_MIN;
     }
 
     /** Uses the smallest buffers, for a body that may be silent for long. */
-void readSmall() {
-readBytesMin = SMALL_READ_MIN;
-readBytes = SMALL_READ_MIN;
-}
+    void readSmall() {
+        readBytesMin = SMALL_READ_MIN;
+        readBytes = SMALL_READ_MIN;
+    }
 
-/** Called before it copies by a thread other than the handler's, which the exchange interrupts. */
-void interruptAtAbort() { copier = Thread.currentThread(); }
+    /**
+     * Called before it copies by a thread other than the handler's, which the exchange interrupts.
+     */
+    void interruptAtAbort() {
+        copier = Thread.currentThread();
+    }
 
     /** Sets the trailers. The frames of a protocol replace them with their own. */
     void setTrailers(FieldList headers) {
@@ -205,8 +209,10 @@ void interruptAtAbort() { copier = Thread.currentThread(); }
         isAborted = true;
         releaseSpare();
         writer.wake();
-var thread = copier;
-if (thread != null) { thread.interrupt(); }
+        var thread = copier;
+        if (thread != null) {
+            thread.interrupt();
+        }
     }
 
     /** On the loop: nothing more is sent. */

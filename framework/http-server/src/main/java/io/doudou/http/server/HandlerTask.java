@@ -131,7 +131,7 @@ record HandlerTask(
             return exchange.errors().response(MemoryBudget.exhausted());
         }
         var isHandedOver = false;
-try {
+        try {
             var size = body.size().orElse(RequestHead.UNKNOWN);
             var type = FieldList.of(response.headers()).get(HeaderNames.CONTENT_TYPE);
             // Heartbeats and error lines are up to the server that makes the stream.
@@ -140,35 +140,51 @@ try {
             var out = new BodySender(exchange::onLoop, connection, budget, format, pieces, size);
             out.setTrailers(response.trailers());
             var isOpenEnded = exchange.relays() && size < 0;
-if (isOpenEnded) { out.readSmall(); }
+            if (isOpenEnded) {
+                out.readSmall();
+            }
             if (!exchange.onLoop(() -> exchange.beginStream(response, size, out))) {
                 out.abort();
             }
             if (isOpenEnded && isEvents(type) && !(request.body() instanceof Body.Stream)) {
-copyOnNewThread(exchange, body, out, budget, heldBytes);
-isHandedOver = true;
-} else {
-copy(exchange, body, out);
-}
-return null;
-} finally {
-if (!isHandedOver) { budget.giveBack(heldBytes); }
-}
-}
+                copyOnNewThread(exchange, body, out, budget, heldBytes);
+                isHandedOver = true;
+            } else {
+                copy(exchange, body, out);
+            }
+            return null;
+        } finally {
+            if (!isHandedOver) {
+                budget.giveBack(heldBytes);
+            }
+        }
+    }
 
-private static boolean isEvents(@Nullable String type) { return ItemFormat.of(type) != null; }
+    private static boolean isEvents(@Nullable String type) {
+        return ItemFormat.of(type) != null;
+    }
 
-/**
- * A virtual thread keeps the memory of the deepest stack on which it has waited. For a stream that a
- * gateway passes on, that is much of what it costs for hours.
- */
-private static void copyOnNewThread(ServerExchange exchange, Body.Stream body, BodySender out, MemoryBudget budget, long heldBytes) {
-Runnable copying = () -> {
-out.interruptAtAbort();
-try { copy(exchange, body, out); } finally { budget.giveBack(heldBytes); }
-};
-Thread.ofVirtual().start(copying);
-}
+    /**
+     * A virtual thread keeps the memory of the deepest stack on which it has waited. For a stream
+     * that a gateway passes on, that is much of what it costs for hours.
+     */
+    private static void copyOnNewThread(
+            ServerExchange exchange,
+            Body.Stream body,
+            BodySender out,
+            MemoryBudget budget,
+            long heldBytes) {
+        Runnable copying =
+                () -> {
+                    out.interruptAtAbort();
+                    try {
+                        copy(exchange, body, out);
+                    } finally {
+                        budget.giveBack(heldBytes);
+                    }
+                };
+        Thread.ofVirtual().start(copying);
+    }
 
     private static void copy(ServerExchange exchange, Body.Stream body, BodySender out) {
         try {

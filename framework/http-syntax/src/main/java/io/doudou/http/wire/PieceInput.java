@@ -14,7 +14,7 @@ public abstract class PieceInput extends InputStream {
 
     private static final byte[] NOTHING = {};
 
-private byte[] piece = NOTHING;
+    private byte[] piece = NOTHING;
     private int at;
 
     /** Creates an unread stream. */
@@ -43,12 +43,12 @@ private byte[] piece = NOTHING;
         var count = Math.min(length, unread());
         System.arraycopy(piece, at, into, from, count);
         at += count;
-if (at == piece.length) {
-// A stream may be silent for hours after a large piece.
-piece = NOTHING;
-at = 0;
-}
-return count;
+        if (at == piece.length) {
+            // A stream may be silent for hours after a large piece.
+            piece = NOTHING;
+            at = 0;
+        }
+        return count;
     }
 
     /** How many bytes of the piece are left. */
