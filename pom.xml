@@ -825,7 +825,10 @@
             <argLine>${doudou.test.jvm} @{argLine}</argLine>
             <properties>
               <!-- A test that hangs fails, and tells where; the longest ones take ten minutes. -->
-              <configurationParameters>junit.jupiter.execution.timeout.default=15 m</configurationParameters>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default=15 m
+                junit.jupiter.execution.timeout.threaddump.enabled=true
+              </configurationParameters>
             </properties>
           </configuration>
         </plugin>
