@@ -23,8 +23,8 @@ final class ServiceJar {
     private static final Pattern SERVICE_LIBRARIES =
             Pattern.compile(
                     "lib/(jackson-core|jakarta|jspecify|nimbus|prometheus"
-                        + "|doudou-(\\d|app|core|gateway|gomicro|gossip|grpc|http|jobs|log|management|mdns|process"
-                        + "|protobuf|security|websocket)"
+                        + "|doudou-(\\d|app|core|gateway|gomicro|gossip|grpc|http|jobs|log|management|mcp|mdns"
+                        + "|process|protobuf|security|websocket)"
                         + "|netty-(buffer|codec-(base|compression|http)|common|handler-\\d"
                         + "|resolver-\\d|transport-(\\d|native-unix))).*");
 
