@@ -81,15 +81,15 @@ record PublicDescription(
                 .put("name", route.name())
                 .put("method", route.method())
                 .put("path", route.path().isEmpty() ? "" : root + route.path())
-                .putIfNotEmpty("grpc", grpcPath(route, owner))
+                .putIfNotEmpty("procedure", procedurePath(route, owner))
                 .putIfNotEmpty("access", route.access().map(PublicDescription::rule).orElse(""))
                 .put("idempotent", route.isIdempotent())
                 .put("streaming", route.isStreaming());
     }
 
-    /** Such as {@code /shop.v1.Orders/Send}; empty if gRPC cannot call the route. */
-    private String grpcPath(Route route, Routes owner) {
-        if (route.procedure().isEmpty() || !protocols.contains("grpc")) {
+    /** Such as {@code /shop.v1.Orders/Send}; empty if the route is no procedure. */
+    private static String procedurePath(Route route, Routes owner) {
+        if (route.procedure().isEmpty()) {
             return "";
         }
         var procedure = route.procedure().get().name().replace('.', '/');

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 
 /** Joins the route table, the forwarder and the gateway's own content to one application. */
 final class Assembly implements GatewayHook {
@@ -87,7 +88,8 @@ final class Assembly implements GatewayHook {
         staticFolder.ifPresent(Assembly::requireFolder);
         var login = new LoginRelay(settings, parts.logins());
         var routes =
-                GatewayRoutes.start(settings, parts.registry(), parts.engine(), parts.ticker());
+                GatewayRoutes.start(
+                        settings, parts.registry(), parts.engine(), new Random(), parts.ticker());
         opened = new Opened(routes, login);
         Router router = new TableRouter(routes, login, staticFolder);
         if (!settings.get(McpOptions.PATH).isEmpty()) {

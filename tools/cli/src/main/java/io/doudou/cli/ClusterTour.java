@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A step of the demo: starts three nodes of the service as a gossip cluster, and kills one
- * while a client calls it.
+ * A step of the demo: starts three nodes of the service as a gossip cluster, and kills one while a
+ * client calls it.
  */
 final class ClusterTour implements AutoCloseable {
 

@@ -116,7 +116,9 @@ final class Forwarding implements Handler {
         return socket == null
                 ? response
                 : response.with(
-                        new Body.Stream(OptionalLong.of(0), new Upgraded(socket, hasLoginEnded)));
+                        new Body.Stream(
+                                OptionalLong.of(0),
+                                new Upgraded(socket, new SocketFrames(), hasLoginEnded)));
     }
 
     private void closeRelay() {
@@ -166,7 +168,7 @@ final class Forwarding implements Handler {
                 request.body() instanceof Body.Stream body
                         ? new RelayedBody(body.content(), body.size(), shared.budget())
                         : null;
-        return new Relay(whole, stream, host, kind == Kind.WEBSOCKET, shared.budget());
+        return new Relay(whole, stream, host, kind, shared.budget());
     }
 
     /** Static, so that an open WebSocket does not keep its request in memory. */

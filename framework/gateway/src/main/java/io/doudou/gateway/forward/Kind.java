@@ -1,18 +1,22 @@
 package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
+import io.doudou.http.socket.RelayedProtocol;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Head;
 
 import org.jspecify.annotations.Nullable;
 
 /** The protocol of a request, told apart as the server of a service does. */
-public enum Kind {
+public enum Kind implements RelayedProtocol {
     HTTP,
     WEBSOCKET,
     GRPC;
 
     static final String GRPC_TYPE = "application/grpc";
+
+    private static final String GRPC_STATUS = "grpc-status";
+    private static final String GRPC_UNAVAILABLE = "14";
 
     public static Kind of(Head head) {
         var headers = head.headers();
@@ -26,6 +30,22 @@ public enum Kind {
                         && lists(headers, "Upgrade", "websocket")
                         && lists(headers, HeaderNames.CONNECTION, "upgrade");
         return isUpgrade ? WEBSOCKET : HTTP;
+    }
+
+    @Override
+    public boolean isUpgrade() {
+        return this == WEBSOCKET;
+    }
+
+    /** A gRPC call that fails at once has its status in the headers, and no trailers. */
+    @Override
+    public boolean endsWith(HeaderList headers) {
+        return this == GRPC && headers.get(GRPC_STATUS) != null;
+    }
+
+    @Override
+    public boolean meansUnavailable(HeaderList headers) {
+        return this == GRPC && GRPC_UNAVAILABLE.equals(headers.get(GRPC_STATUS));
     }
 
     private static boolean isGrpc(@Nullable String type) {

@@ -55,7 +55,7 @@ record ServiceHeaders(String via) {
                     508,
                     "gateway.loop",
                     "The request has come back to the gateway that forwarded it. Check that no"
-                        + " prefix or service address leads to the gateway.");
+                            + " prefix or service address leads to the gateway.");
         }
     }
 

@@ -92,14 +92,16 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
         var root = path(service, "root");
         var routes = service.at("routes").elements();
         require(routes.size() <= ROUTES_MAX, "a service has more than " + ROUTES_MAX + " routes");
+        var protocols = service.at("protocols").elements();
+        var hasGrpc = protocols.contains(new Json.Text("grpc"));
         return new Part(
                 root,
-                service.at("protocols").elements().contains(new Json.Text("websocket")),
-                routes.stream().map(route -> route(route, root)).toList(),
+                protocols.contains(new Json.Text("websocket")),
+                routes.stream().map(route -> route(route, root, hasGrpc)).toList(),
                 service);
     }
 
-    private static PublicRoute route(Json route, String root) {
+    private static PublicRoute route(Json route, String root, boolean hasGrpc) {
         var method = text(route, "method");
         require(METHOD.matcher(method).matches(), "a route has no valid verb");
         var path = path(route, "path");
@@ -108,7 +110,7 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
                 text(route, "name"),
                 method,
                 path,
-                path(route, "grpc"),
+                hasGrpc ? path(route, "procedure") : "",
                 access(route.at("access").text()),
                 route.at("idempotent").isTrue(),
                 route.at("streaming").isTrue());

@@ -17,8 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * The routes of a gateway, which follow the registry. One background thread builds a new table
@@ -73,15 +73,20 @@ public final class GatewayRoutes implements AutoCloseable {
     /**
      * Begins to follow the registry, and returns at once.
      *
+     * @param random chooses the version for a request; must be thread-safe
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static GatewayRoutes start(
-            Settings settings, Registry registry, Engine engine, Ticker ticker) {
+            Settings settings,
+            Registry registry,
+            Engine engine,
+            RandomGenerator random,
+            Ticker ticker) {
         return start(
                 RoutingSettings.of(settings),
                 registry,
                 new DescriptionClient(settings, engine, ticker),
-                () -> ThreadLocalRandom.current().nextInt(VersionRule.ALL),
+                () -> random.nextInt(VersionRule.ALL),
                 ticker);
     }
 

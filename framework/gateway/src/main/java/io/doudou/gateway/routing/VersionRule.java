@@ -1,6 +1,5 @@
 package io.doudou.gateway.routing;
 
-
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -168,13 +168,13 @@ class ForwardedHeadersTest {
     void aResponseStaysAsItIs(int status) throws Exception {
         var headers =
                 "Location: /b\r\n"
-                    + "Set-Cookie: a=1\r\n"
-                    + "Set-Cookie: b=2\r\n"
-                    + "Content-Encoding: gzip\r\n"
-                    + "Connection: X-Hop\r\n"
-                    + "X-Hop: 1\r\n"
-                    + "Keep-Alive: timeout=5\r\n"
-                    + "Date: then\r\n";
+                        + "Set-Cookie: a=1\r\n"
+                        + "Set-Cookie: b=2\r\n"
+                        + "Content-Encoding: gzip\r\n"
+                        + "Connection: X-Hop\r\n"
+                        + "X-Hop: 1\r\n"
+                        + "Keep-Alive: timeout=5\r\n"
+                        + "Date: then\r\n";
         var client =
                 stage.client(
                         node(
@@ -190,9 +190,9 @@ class ForwardedHeadersTest {
                 .startsWith("HTTP/1.1 " + status)
                 .contains(
                         "Location: /b\r\n"
-                            + "Set-Cookie: a=1\r\n"
-                            + "Set-Cookie: b=2\r\n"
-                            + "Content-Encoding: gzip\r\n")
+                                + "Set-Cookie: a=1\r\n"
+                                + "Set-Cookie: b=2\r\n"
+                                + "Content-Encoding: gzip\r\n")
                 .containsOnlyOnce("Date:")
                 .containsOnlyOnce("Content-Length")
                 .doesNotContain("X-Hop", "Keep-Alive")

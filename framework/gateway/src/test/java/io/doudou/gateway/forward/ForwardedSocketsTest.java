@@ -41,11 +41,11 @@ class ForwardedSocketsTest {
 
     private static final String ACCEPTED =
             "HTTP/1.1 101 X\r\n"
-                + "Upgrade: websocket\r\n"
-                + "Connection: Upgrade\r\n"
-                + "Sec-WebSocket-Accept: a\r\n"
-                + "Sec-WebSocket-Protocol: chat\r\n"
-                + "Sec-WebSocket-Extensions: x-own\r\n\r\n";
+                    + "Upgrade: websocket\r\n"
+                    + "Connection: Upgrade\r\n"
+                    + "Sec-WebSocket-Accept: a\r\n"
+                    + "Sec-WebSocket-Protocol: chat\r\n"
+                    + "Sec-WebSocket-Extensions: x-own\r\n\r\n";
 
     /** A text frame whose length takes two bytes. */
     private static final String FRAME = "\u0081~\0\u0080" + "x".repeat(128);

@@ -216,10 +216,7 @@ final class BalancedClient implements Client, AutoCloseable {
                 return false;
             }
             failures.add(
-                    new Fault(
-                            503,
-                            "upstream.refused",
-                            response.node() + " responded with " + response.status()));
+                    new Unreachable(response.node() + " responded with " + response.status()));
             return true;
         }
 
@@ -266,6 +263,27 @@ final class BalancedClient implements Client, AutoCloseable {
                     peer.breaker().exitBypass();
                 }
             }
+        }
+
+        private Outcome outcome(NodeResponse response) {
+            if (response.content() instanceof NodeResponse.Cut) {
+                return Outcome.UNREACHABLE;
+            }
+            var isBusy = !shedAt(response).isEmpty();
+            return response.status() >= 500 && !isBusy ? Outcome.FAILED : Outcome.ANSWERED;
+        }
+
+        /**
+         * Where the request was shed, as a value of {@link Overload#HEADER}; empty if it was not.
+         */
+        private String shedAt(NodeResponse response) {
+            var isUnavailable =
+                    response.status() == 503
+                            || (relayed != null
+                                    && relayed.relay()
+                                            .protocol()
+                                            .meansUnavailable(response.headers()));
+            return isUnavailable ? response.header(Overload.HEADER).orElse("") : "";
         }
 
         private void failed(Peer peer, ServiceException failure, TimeLimit attemptLimit) {
@@ -482,22 +500,6 @@ final class BalancedClient implements Client, AutoCloseable {
         return view.nodes().stream()
                 .filter(node -> view.admits(node) && !excluded.contains(node.id()))
                 .toList();
-    }
-
-    private static Outcome outcome(NodeResponse response) {
-        if (response.content() instanceof NodeResponse.Cut) {
-            return Outcome.UNREACHABLE;
-        }
-        var isBusy = !shedAt(response).isEmpty();
-        return response.status() >= 500 && !isBusy ? Outcome.FAILED : Outcome.ANSWERED;
-    }
-
-    /** Where the request was shed, as a value of {@link Overload#HEADER}; empty if it was not. */
-    private static String shedAt(NodeResponse response) {
-        // gRPC has its status in a header.
-        return response.status() == 503 || "14".equals(response.headers().get("grpc-status"))
-                ? response.header(Overload.HEADER).orElse("")
-                : "";
     }
 
     private Unreachable noNode(Peers.View view) {

@@ -213,8 +213,9 @@ final class Exchange implements Liveness.ActiveReader {
     }
 
     private boolean isStreamed(int status, HeaderList headers) {
-        return request.relay() != null
-                ? Relay.isStreamed(request.method(), status, headers)
+        var relay = request.relay();
+        return relay != null
+                ? relay.isStreamed(request.method(), status, headers)
                 : shape != NodeResponse.Shape.WHOLE && status < 300;
     }
 

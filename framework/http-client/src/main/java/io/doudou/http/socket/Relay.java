@@ -21,7 +21,7 @@ public final class Relay implements AutoCloseable {
     private final byte[] whole;
     private final @Nullable RelayedBody stream;
     private final @Nullable String host;
-    private final boolean isUpgrade;
+    private final RelayedProtocol protocol;
     private final MemoryBudget budget;
 
     // Guarded by this.
@@ -32,20 +32,23 @@ public final class Relay implements AutoCloseable {
     /**
      * @param whole the body, unless it is a stream
      * @param host the {@code Host} header; null: the address of the node
-     * @param isUpgrade whether the node may switch protocols
      * @param budget counts the bytes that wait for a slow client
      */
     public Relay(
             byte[] whole,
             @Nullable RelayedBody stream,
             @Nullable String host,
-            boolean isUpgrade,
+            RelayedProtocol protocol,
             MemoryBudget budget) {
         this.whole = whole;
         this.stream = stream;
         this.host = host;
-        this.isUpgrade = isUpgrade;
+        this.protocol = protocol;
         this.budget = budget;
+    }
+
+    public RelayedProtocol protocol() {
+        return protocol;
     }
 
     /** Whether the body can be sent from its beginning. */
@@ -97,23 +100,18 @@ public final class Relay implements AutoCloseable {
         return host;
     }
 
-    boolean isUpgrade() {
-        return isUpgrade;
-    }
-
     MemoryBudget budget() {
         return budget;
     }
 
     /** Whether a response with these headers is passed on while it arrives. */
-    static boolean isStreamed(String method, int status, HeaderList headers) {
+    boolean isStreamed(String method, int status, HeaderList headers) {
         if (method.equals("HEAD") || status == 204 || status == 304) {
             return false;
         }
         var length = headers.get(HeaderNames.CONTENT_LENGTH);
-        // A gRPC response that has its status in the headers ends with them.
         return length == null
-                ? headers.get("grpc-status") == null
+                ? !protocol.endsWith(headers)
                 : HeaderLines.parseLength(length) > WHOLE_BYTES_MAX;
     }
 

@@ -85,7 +85,7 @@ final class SentRequest {
 
     /** Whether the node may switch protocols. */
     boolean isUpgrade() {
-        return relay != null && relay.isUpgrade();
+        return relay != null && relay.protocol().isUpgrade();
     }
 
     /** The bytes to send together with the headers; none if the body follows in pieces. */

@@ -17,7 +17,7 @@ public final class GatewayMark {
 
     public static final String HEADER = "Doudou-Gateway";
 
-    /** The request names a public method exactly, as a gRPC call does. */
+    /** The request names a public method exactly, as a call of a procedure does. */
     public static final String PUBLIC = "public";
 
     /** The request has matched a prefix, by which an operator publishes a whole service. */

@@ -81,14 +81,17 @@ public final class EnabledProtocols implements RequestProtocols {
                     : new Endpoint(protocol.route, this::respond, protocol.watched, intake);
         }
 
-        /** Health checks and reflection of gRPC are routes without a procedure of a service. */
+        /**
+         * A gateway forwards two kinds of protocols: one that it upgrades to, and one that it sends
+         * over HTTP/2. A protocol's own routes, such as reflection, have no procedure.
+         */
         @Override
         public @Nullable Route forwardedRoute(Dispatcher dispatcher) {
-            if (protocol.route.name().equals("websocket")) {
+            if (protocol.server.isByPath() && head.headers().get("Upgrade") != null) {
                 var found = dispatcher.streaming(Target.of(head.target()).path());
                 return found == null ? null : found.endpoint().route();
             }
-            return protocol.route.name().equals("grpc")
+            return head.isHttp2()
                             && admission.procedure().orElse(null) instanceof RouteProcedure called
                             && called.endpoint().route().procedure().isPresent()
                     ? called.endpoint().route()

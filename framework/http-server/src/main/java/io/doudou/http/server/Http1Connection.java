@@ -119,11 +119,11 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         decode();
     }
 
-    /** Sends the response that accepts a WebSocket, and leaves the connection to a tunnel. */
+    /** Sends the response that accepts an upgrade, and leaves the connection to a tunnel. */
     void tunnel(Response accepted, Upgraded upgraded) {
         output.flush();
         // Counted before the exchange ends, so that a draining server waits for it.
-        var tunnel = new WebSocketTunnel(source.get(), serverLoop, channel, upgraded);
+        var tunnel = new Tunnel(source.get(), serverLoop, channel, upgraded);
         var early = input.takeAll();
         lifecycle.leave();
         channel.pipeline().replace(this, null, tunnel);

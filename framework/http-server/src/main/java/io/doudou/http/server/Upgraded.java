@@ -9,17 +9,20 @@ import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 
-/** A marker body for the response with which a node has accepted a WebSocket through a gateway. */
+/** A marker body for the response with which a node has accepted an upgrade through a gateway. */
 public final class Upgraded extends InputStream {
 
     private final SwitchedConnection node;
+    private final TunnelProtocol protocol;
     private final BooleanSupplier hasLoginEnded;
 
     /**
      * @param hasLoginEnded asked on an event loop, so it must not block
      */
-    public Upgraded(SwitchedConnection node, BooleanSupplier hasLoginEnded) {
+    public Upgraded(
+            SwitchedConnection node, TunnelProtocol protocol, BooleanSupplier hasLoginEnded) {
         this.node = node;
+        this.protocol = protocol;
         this.hasLoginEnded = hasLoginEnded;
     }
 
@@ -33,6 +36,10 @@ public final class Upgraded extends InputStream {
 
     SwitchedConnection node() {
         return node;
+    }
+
+    TunnelProtocol protocol() {
+        return protocol;
     }
 
     boolean hasLoginEnded() {

@@ -1,9 +1,14 @@
-package io.doudou.http.server;
+package io.doudou.gateway.forward;
 
+import io.doudou.http.server.TunnelProtocol;
 import io.netty.buffer.ByteBuf;
 
 /** Follows the frames that a WebSocket server sends, to know where one ends (RFC 6455, 5.2). */
-final class FrameBounds {
+final class SocketFrames implements TunnelProtocol {
+
+    private static final byte CLOSE_FRAME = (byte) 0x88;
+    private static final int GOING_AWAY = 1001;
+    private static final int POLICY_VIOLATION = 1008;
 
     // How many bytes of the current frame's header have passed, and how many it has.
     private int headerAt;
@@ -11,8 +16,13 @@ final class FrameBounds {
     private long length;
     private long payloadLeft;
 
-    /** Notes the next bytes, without consuming them. */
-    void pass(ByteBuf bytes) {
+    @Override
+    public String name() {
+        return "websocket";
+    }
+
+    @Override
+    public void pass(ByteBuf bytes) {
         var at = bytes.readerIndex();
         while (at < bytes.writerIndex()) {
             if (payloadLeft > 0) {
@@ -40,8 +50,16 @@ final class FrameBounds {
         }
     }
 
-    /** Whether another frame may be sent now. */
-    boolean isBetweenFrames() {
-        return headerAt == 0 && payloadLeft == 0;
+    @Override
+    public byte[] closeMessage(Ending ending) {
+        var isBetweenFrames = headerAt == 0 && payloadLeft == 0;
+        var code =
+                switch (ending) {
+                    case LOGIN_ENDED -> POLICY_VIOLATION;
+                    case SERVER_STOPS -> GOING_AWAY;
+                };
+        return isBetweenFrames
+                ? new byte[] {CLOSE_FRAME, 2, (byte) (code >> 8), (byte) code}
+                : new byte[0];
     }
 }

@@ -3,6 +3,7 @@ package io.doudou.http.server;
 import io.doudou.http.FieldList;
 import io.doudou.http.inbound.WriteWatch;
 import io.doudou.http.loop.KeepAlive;
+import io.doudou.http.server.TunnelProtocol.Ending;
 import io.doudou.http.wire.HeadWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,19 +15,15 @@ import io.netty.channel.ChannelPromise;
 import java.util.List;
 
 /**
- * Joins a client's WebSocket to that of a node. Bytes pass unchanged and without a thread, so that
- * subprotocols, extensions and close codes are those of the two ends. Confined to the event loop of
- * the client's connection.
+ * Joins a client's connection to that of a node, after both have switched protocols. Bytes pass
+ * unchanged and without a thread, so that extensions and close codes are those of the two ends.
+ * Confined to the event loop of the client's connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel; that is handled.
-final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.Member {
+final class Tunnel extends ChannelDuplexHandler implements ServerLoop.Member {
 
     private static final String ACCEPTED =
-            "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n";
-
-    private static final int CLOSE_FRAME = 0x88;
-    private static final int GOING_AWAY = 1001;
-    private static final int POLICY_VIOLATION = 1008;
+            "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ";
 
     private final ServerLoop serverLoop;
     private final Channel client;
@@ -35,9 +32,8 @@ final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.M
     private final Pump toClient;
     private final WriteWatch nodeWrites;
     private final WriteWatch clientWrites;
-    private final FrameBounds frames = new FrameBounds();
 
-    WebSocketTunnel(ServerParts parts, ServerLoop serverLoop, Channel client, Upgraded upgraded) {
+    Tunnel(ServerParts parts, ServerLoop serverLoop, Channel client, Upgraded upgraded) {
         var node = upgraded.node().channel();
         this.serverLoop = serverLoop;
         this.client = client;
@@ -50,14 +46,17 @@ final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.M
     }
 
     /**
-     * Accepts the WebSocket, once this is the handler of the client's connection.
+     * Accepts the upgrade, once this is the handler of the client's connection.
      *
      * @param early what the client has sent behind its request
      */
     void begin(FieldList headers, List<ByteBuf> early) {
         serverLoop.add(this);
         var head = client.alloc().directBuffer();
-        new HeadWriter().put(ACCEPTED).headers(headers).end(head);
+        new HeadWriter()
+                .put(ACCEPTED + upgraded.protocol().name() + "\r\n")
+                .headers(headers)
+                .end(head);
         client.pipeline().context(this).writeAndFlush(head);
         if (client.isActive()) {
             KeepAlive.of(client);
@@ -74,7 +73,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.M
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        frames.pass((ByteBuf) message);
+        upgraded.protocol().pass((ByteBuf) message);
         context.write(message, promise);
     }
 
@@ -97,7 +96,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.M
         } else if (nodeWrites.isStuck(nowNanos) || clientWrites.isStuck(nowNanos)) {
             close();
         } else if (upgraded.hasLoginEnded()) {
-            sendClose(POLICY_VIOLATION);
+            sendClose(Ending.LOGIN_ENDED);
             close();
         }
     }
@@ -108,14 +107,11 @@ final class WebSocketTunnel extends ChannelDuplexHandler implements ServerLoop.M
 
     @Override
     public void cancel() {
-        sendClose(GOING_AWAY);
+        sendClose(Ending.SERVER_STOPS);
     }
 
-    private void sendClose(int code) {
-        if (frames.isBetweenFrames()) {
-            client.writeAndFlush(
-                    Unpooled.buffer(4).writeByte(CLOSE_FRAME).writeByte(2).writeShort(code));
-        }
+    private void sendClose(Ending ending) {
+        client.writeAndFlush(Unpooled.wrappedBuffer(upgraded.protocol().closeMessage(ending)));
     }
 
     @Override
