@@ -80,6 +80,34 @@ class ForwardedRetriesTest {
         assertThat(attempts).hasValue(1);
     }
 
+    /** Tomcat closes the connection after any 408, also that of a handler which has run. */
+    @Test
+    void aPostIsNotSentAgainAfterTheServicesOwn408() throws Exception {
+        var timeout = "HTTP/1.1 408 \r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+
+        assertThat(failingOnce(timeout).post("/", "text/plain", "pay").status()).isEqualTo(408);
+        assertThat(attempts).hasValue(1);
+    }
+
+    @Test
+    void aPostThatMeetsTheEndOfAnIdleConnectionIsSentAgain() throws Exception {
+        var unread =
+                "HTTP/1.1 408 X\r\n"
+                    + "Retry-After: 0\r\n"
+                    + "Content-Length: 0\r\n"
+                    + "Connection: close\r\n\r\n";
+
+        assertThat(failingOnce(unread).post("/", "text/plain", "pay").text()).isEqualTo("pay");
+    }
+
+    @Test
+    void anErrorWithoutALengthIsRetriedLikeAnyOther() throws Exception {
+        var chunked = "HTTP/1.1 503 X\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbusy\r\n0\r\n\r\n";
+
+        assertThat(failingOnce(chunked).get("/").status()).isEqualTo(200);
+        assertThat(attempts).hasValue(2);
+    }
+
     @Test
     void aPostGoesToAnotherNodeIfTheFirstRefusesTheConnection() throws Exception {
         var echo =

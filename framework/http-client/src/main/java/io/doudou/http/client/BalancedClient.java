@@ -27,6 +27,8 @@ import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -108,11 +110,22 @@ final class BalancedClient implements Client, AutoCloseable {
                 if (!call.triesElsewhere(response, relayed)) {
                     return response;
                 }
+                discard(response);
             } catch (ServiceException failure) {
                 relayed.renewNodes();
                 call.failed(failure);
                 // Nodes may have come and gone during the backoff.
                 relayed.renewNodes();
+            }
+        }
+    }
+
+    private static void discard(NodeResponse response) {
+        if (response.content() instanceof NodeResponse.Flow flow) {
+            try {
+                flow.stream().close();
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
         }
     }
@@ -201,10 +214,7 @@ final class BalancedClient implements Client, AutoCloseable {
          */
         boolean triesElsewhere(NodeResponse response, RelayedCall call) {
             var isSafe = isShed || (retryable && request.idempotent());
-            if (!isSafe
-                    || !(response.content() instanceof NodeResponse.Whole)
-                    || failures.size() >= rules.retriesMax()
-                    || isBodyConsumed()) {
+            if (!isSafe || failures.size() >= rules.retriesMax() || isBodyConsumed()) {
                 return false;
             }
             call.renewNodes();
@@ -215,8 +225,7 @@ final class BalancedClient implements Client, AutoCloseable {
             if (!hasHealthy || limit.leftNanos(ticker.nanos()) <= 0 || !budget.spend()) {
                 return false;
             }
-            failures.add(
-                    new Unreachable(response.node() + " responded with " + response.status()));
+            failures.add(new Unreachable(response.node() + " responded with " + response.status()));
             return true;
         }
 

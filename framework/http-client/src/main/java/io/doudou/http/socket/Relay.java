@@ -115,7 +115,7 @@ public final class Relay implements AutoCloseable {
                 : HeaderLines.parseLength(length) > WHOLE_BYTES_MAX;
     }
 
-    /** The response has begun, so that there will be no retry. */
+    /** The response has begun, so that a streamed body will not be sent again. */
     synchronized void streaming(ResponseStream body) {
         response = body;
         if (stream != null) {

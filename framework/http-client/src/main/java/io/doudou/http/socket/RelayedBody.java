@@ -55,7 +55,7 @@ public final class RelayedBody {
     }
 
     synchronized boolean isRepeatable() {
-        return !isForgotten;
+        return !isForgotten && !isSettled;
     }
 
     /**

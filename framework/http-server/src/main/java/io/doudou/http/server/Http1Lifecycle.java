@@ -23,7 +23,8 @@ final class Http1Lifecycle implements ServerLoop.Member {
      * arrives, and closes completely when the client does, or after a while (RFC 9112, 9.6).
      *
      * An idle connection is closed with a 408. A request that is sent at that moment is never read,
-     * and the 408 tells the client that it may repeat it (RFC 9110, 15.5.9), even a POST.
+     * and the 408 tells the client that it may repeat it (RFC 9110, 15.5.9), even a POST. Its
+     * Retry-After tells it apart from the 408 of a handler on another kind of server.
      */
 
     /**
@@ -62,7 +63,7 @@ final class Http1Lifecycle implements ServerLoop.Member {
     /** How long a stopping server waits for a first request, or for the client to close. */
     private static final long DRAIN_WAIT_NANOS = 500_000_000L;
 
-    private static final Response IDLE_TIMEOUT_RESPONSE = Response.of(408);
+    private static final Response IDLE_TIMEOUT_RESPONSE = Response.of(408).with("Retry-After", "0");
 
     private final ServerParts parts;
     private final ServerLoop serverLoop;

@@ -142,9 +142,10 @@ public final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Whether the server responds with 408 and closes the connection. */
+    /** Whether the server invites a repetition with 408, and closes the connection. */
     public boolean isClosedWith408() throws IOException {
-        return readResponse().status() == 408 && isClosed();
+        var response = readResponse();
+        return response.status() == 408 && "0".equals(response.header("Retry-After")) && isClosed();
     }
 
     public InputStream in() {
