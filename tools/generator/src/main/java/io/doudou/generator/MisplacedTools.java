@@ -35,7 +35,8 @@ final class MisplacedTools {
 
     /** An interface without {@code @Service} may be the parent of one with it. */
     private static boolean mayHaveRoute(Element method) {
-        return method.getEnclosingElement().getKind() == ElementKind.INTERFACE
+        return method.getEnclosingElement() instanceof TypeElement owner
+                && owner.getKind() == ElementKind.INTERFACE
                 && method.getModifiers().contains(Modifier.ABSTRACT)
                 && method.getAnnotationMirrors().stream()
                         .noneMatch(each -> each.getAnnotationType().toString().equals(TOPIC));
