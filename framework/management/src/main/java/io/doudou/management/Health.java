@@ -4,7 +4,6 @@ import io.doudou.codec.tree.Json;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;
-import io.doudou.management.console.ConsoleAccess;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
@@ -50,7 +49,7 @@ final class Health {
      * information about the process.
      */
     Response detailed(Request request) throws InterruptedException {
-        return respond(new ConsoleAccess(application.settings()).shown(detailed(), request));
+        return respond(detailed());
     }
 
     /** The detailed report with all its reasons. */

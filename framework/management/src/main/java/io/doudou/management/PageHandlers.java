@@ -73,7 +73,7 @@ final class PageHandlers {
             case CONFIG_JSON -> new ConfigPage(application)::json;
             case LOG_LEVEL -> request -> logLevels.orElseThrow().show(request);
             case CHANGE_LOG_LEVEL -> this::changeLogLevel;
-            case QUEUES -> request -> JsonResponse.of(200, access.shown(events.queues(), request));
+            case QUEUES -> _ -> JsonResponse.of(200, events.queues());
             case FORGET_QUEUE -> ofDeadLetters(events::forget);
             case DEAD_LETTERS -> ofDeadLetters(events::deadLetters);
             case DELETE_DEAD_LETTERS -> ofDeadLetters(events::delete);

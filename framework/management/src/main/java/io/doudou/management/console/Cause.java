@@ -18,6 +18,9 @@ record Cause(Step step, String kind, String message) {
 
     private static final int ERROR_CHARS_MAX = 300;
 
+    /** As in the choice of the traces that a node keeps. */
+    private static final long SLOW_MICROS = 25_000;
+
     /**
      * The deepest failure. One that has reached the top goes before one that a retry has mended.
      */
@@ -38,10 +41,16 @@ record Cause(Step step, String kind, String message) {
         return step.span.has("status") ? " with status " + step.text("status") : "";
     }
 
+    /** Of a slow request, only the steps that it has waited for count; else later events too. */
+    static Cause ofTime(List<Step> steps) {
+        var isSlow = steps.getFirst().duration >= SLOW_MICROS;
+        return longest(steps.stream().filter(step -> !isSlow || !step.isDetached).toList());
+    }
+
     /**
      * The step with the most time of its own. Repeats of one step, as in a loop, count together.
      */
-    static Cause ofTime(List<Step> steps, long traceMicros) {
+    private static Cause longest(List<Step> steps) {
         var repeats = new LinkedHashMap<List<String>, List<Step>>();
         for (var step : steps) {
             var sql = step.span.at("attributes", "sql").text();
@@ -60,7 +69,7 @@ record Cause(Step step, String kind, String message) {
                                 step.title(),
                                 times,
                                 rounded(ownMicros(most)),
-                                rounded(traceMicros));
+                                rounded(Step.micros(steps)));
         return new Cause(step, "time", message);
     }
 

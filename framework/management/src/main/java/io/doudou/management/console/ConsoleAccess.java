@@ -1,7 +1,6 @@
 package io.doudou.management.console;
 
 import io.doudou.api.Internal;
-import io.doudou.codec.tree.Json;
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 import io.doudou.management.ManagementOptions;
@@ -47,11 +46,6 @@ public final class ConsoleAccess {
     /** Whether a request, which has passed the login if there is one, gets users' data. */
     public boolean isTrusted(Request request) {
         return hasLogin ? !isCrossSite(request) : isLocal(request);
-    }
-
-    /** A health report or a list of queues; for an untrusted request, without its error texts. */
-    public Json shown(Json report, Request request) {
-        return isTrusted(request) ? report : ErrorTexts.hidden(report);
     }
 
     /**

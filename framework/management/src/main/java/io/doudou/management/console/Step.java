@@ -28,6 +28,9 @@ final class Step {
     /** Whether it and all steps above it have failed. */
     boolean failedToTheTop;
 
+    /** Whether it belongs to an event that went on after the step above it had ended. */
+    boolean isDetached;
+
     Step(String node, Json span) {
         this.node = node;
         this.span = span;
@@ -57,16 +60,27 @@ final class Step {
         return start() + duration;
     }
 
+    /** The time from the first start of these steps to their last end. */
+    static long micros(List<Step> steps) {
+        return steps.stream().mapToLong(Step::end).max().orElseThrow()
+                - steps.stream().mapToLong(Step::start).min().orElseThrow();
+    }
+
     /** Places it below its parent. A request that lies outside its call is moved to the middle. */
     void placeBelow(Step parent) {
         parent.children.add(this);
         depth = parent.depth + 1;
         failedToTheTop = failed() && parent.failedToTheTop;
-        skew = parent.skew;
         if (node.equals(parent.node)) {
-            return;
+            skew = parent.skew;
+        } else {
+            alignWith(parent);
         }
-        skew = 0;
+        var isEvent = is("publish") || is("receive");
+        isDetached = parent.isDetached || (isEvent && end() > parent.end());
+    }
+
+    private void alignWith(Step parent) {
         var isAnswered = is("server") && parent.span.has("status") && duration <= parent.duration;
         if (isAnswered && (start() < parent.start() || end() > parent.end())) {
             skew = parent.start() + (parent.duration - duration) / 2 - recordedStart;

@@ -100,7 +100,9 @@ final class SystemMap {
                 .findFirst()
                 .ifPresent(runtime -> json.put("runtime", runtime));
         if (!nodes.answers().isEmpty()) {
-            return json.putAll(Figures.forUser(traffic));
+            var isRecorded =
+                    nodes.answers().stream().anyMatch(each -> each.json().at("recording").isTrue());
+            return isRecorded ? json.putAll(Figures.forUser(traffic)) : json;
         }
         var isForeign =
                 nodes.missing().stream().allMatch(it -> it.reason() == Missing.Reason.FOREIGN);

@@ -95,8 +95,7 @@ final class Waterfall {
 
     Json json() {
         long start = steps.stream().mapToLong(Step::start).min().orElseThrow();
-        long micros = steps.stream().mapToLong(Step::end).max().orElseThrow() - start;
-        var slowest = Cause.ofTime(steps, micros);
+        var slowest = Cause.ofTime(steps);
         var failure = Cause.ofFailure(steps);
         var cause = failure.orElse(slowest);
         var spans =
@@ -106,7 +105,7 @@ final class Waterfall {
                 .put("traceId", traceId)
                 .putIfNotEmpty("requestId", steps.getFirst().text("requestId"))
                 .put("time", Figures.time(start))
-                .put("duration", Figures.millis(micros))
+                .put("duration", Figures.millis(Step.micros(steps)))
                 .put("failed", failure.isPresent())
                 .put("cause", cause.json())
                 .put("slowest", slowest.json())

@@ -42,7 +42,7 @@ final class Failures {
                     "java.lang.NumberFormatException",
                     "java.net.URISyntaxException",
                     "java.sql.",
-                    "java.time.format.",
+                    "java.time.",
                     "org.hibernate.",
                     "org.jdbi.",
                     "org.jooq.",
@@ -112,7 +112,16 @@ final class Failures {
     }
 
     private static boolean isQuoting(Throwable failure) {
-        return hasType(failure, QUOTING);
+        return hasType(failure, QUOTING) || isArgumentOfTheJdk(failure);
+    }
+
+    /** The JDK's parsers, such as {@code UUID.fromString}, have no exceptions of their own. */
+    private static boolean isArgumentOfTheJdk(Throwable failure) {
+        if (!(failure instanceof IllegalArgumentException)) {
+            return false;
+        }
+        var frames = failure.getStackTrace();
+        return frames.length > 0 && String.valueOf(frames[0].getModuleName()).startsWith("java.");
     }
 
     private static boolean hasType(Throwable failure, List<String> names) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A span while it runs, and its compact form afterwards. Ids become text only when they are read.
@@ -35,8 +36,12 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     /** A part that is nearly full still takes steps of this duration. */
     private static final long NOTABLE_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** Lines of the framework quote paths and values, and repeat what the spans say. */
-    private static final String FRAMEWORK_LOGGERS = "io.doudou.";
+    /** The framework, drivers and HTTP libraries log paths, headers, parameters and rows. */
+    private static final Pattern QUOTING_LOGGERS =
+            Pattern.compile(
+                    "(io\\.(doudou|netty)|com\\.mysql|jdk\\.httpclient|sun\\.net\\.www"
+                            + "|org\\.(apache\\.(hc|http)|h2|hibernate|jdbi|jooq|mariadb"
+                            + "|postgresql|sqlite))\\.");
 
     final Recorder recorder;
     final TracePart part;
@@ -143,7 +148,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     @Override
     public void log(
             int severity, String logger, Supplier<String> message, @Nullable Throwable cause) {
-        if (logger.startsWith(FRAMEWORK_LOGGERS) || part.isEnded()) {
+        if (QUOTING_LOGGERS.matcher(logger).lookingAt() || part.isEnded()) {
             return;
         }
         var line = new Line(recorder.nanos(), severity, Texts.name(logger), text(message, cause));

@@ -108,8 +108,10 @@ public final class Recorder implements NodeRecorder {
     @Override
     public Tracing requests(Route route) {
         if (ServedRoutes.isNone(route)) {
-            // Asked for each such request.
-            return requests(sites.always(ServedRoutes.key(declarations.program(), route)));
+            // Asked for each such request. OPTIONS is the probe of a client, or a CORS preflight.
+            return route.method().equals("OPTIONS")
+                    ? this::exportOnly
+                    : requests(sites.always(ServedRoutes.key(declarations.program(), route)));
         }
         var known = served.key(route);
         if (known.isEmpty() && route.name().startsWith(PROBES)) {

@@ -40,7 +40,9 @@ public record Traffic(long count, long errors, double rate, SortedMap<Integer, L
      * @param share 0.99 for p99
      */
     public long percentileMicros(double share) {
-        double rank = share * buckets.values().stream().mapToLong(Long::longValue).sum();
+        long counted = buckets.values().stream().mapToLong(Long::longValue).sum();
+        // The operations of a bucket are taken to be evenly spread, so a single one is its middle.
+        double rank = Math.max(1, Math.ceil(share * counted)) - 0.5;
         for (Map.Entry<Integer, Long> bucket : buckets.entrySet()) {
             if (rank <= bucket.getValue()) {
                 long from = lowestMicros(bucket.getKey());

@@ -75,6 +75,25 @@ class WaterfallTest {
     }
 
     @Test
+    void aSlowRequestIsNotExplainedByADeliveryThatItDidNotWaitFor() {
+        assertThat(causeBeforeASlowDelivery(100)).isEqualTo("shop: sql took 99.0 of 100.0 ms");
+        assertThat(causeBeforeASlowDelivery(5)).isEqualTo("shop: mail took 3000.0 of 5000.0 ms");
+    }
+
+    private static String causeBeforeASlowDelivery(long requestMillis) {
+        var trace =
+                trace(
+                        node(
+                                "a",
+                                span("1", "", "server", 0, requestMillis),
+                                span("2", "1", "publish", 0, 1),
+                                span("3", "1", "sql", 1, requestMillis - 1),
+                                span("4", "2", "receive", 1, 4999),
+                                span("5", "4", "sql", 2, 3000).put("name", "mail")));
+        return trace.at("cause", "message").text();
+    }
+
+    @Test
     void theCauseIsTheFailureThatReachedTheTopAndNotADeeperOneThatWasMended() {
         var trace =
                 trace(

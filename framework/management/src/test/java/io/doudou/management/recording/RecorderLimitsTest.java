@@ -1,6 +1,7 @@
 package io.doudou.management.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
 import io.doudou.call.SpanRecorder;
@@ -11,11 +12,14 @@ import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.Test;
 
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** What the recorder keeps of more than it can hold, and what it never keeps. */
@@ -146,6 +150,10 @@ class RecorderLimitsTest {
                         new IllegalStateException(driver),
                         new IllegalStateException("cannot save: " + driver.getMessage(), driver),
                         new NumberFormatException("For input string: secret"),
+                        catchThrowable(() -> UUID.fromString("secret")),
+                        catchThrowable(() -> Span.Kind.valueOf("secret")),
+                        catchThrowable(() -> ZoneId.of("secret")),
+                        catchThrowable(() -> Path.of("secret\0")),
                         new Malformed("the event is invalid: secret"),
                         new IllegalStateException(
                                 new Fault(404, "book.unknown", "No book secret.")),
@@ -160,8 +168,42 @@ class RecorderLimitsTest {
                                         .doesNotContain("secret"));
         assertThat(Failures.of(driver, false).message())
                 .isEqualTo("a constraint was violated (SQL state 23505, error code 7)");
+        assertThat(Failures.of(new IllegalArgumentException("no copies"), false).message())
+                .isEqualTo("no copies");
         assertThat(Texts.origin("https://ada:secret@host:8/secret?secret"))
                 .isEqualTo("https://host:8");
+    }
+
+    @Test
+    void theLogLinesOfDatabaseDriversAreLeftOut() {
+        var job =
+                run(
+                        "work",
+                        span -> {
+                            for (var logger :
+                                    List.of(
+                                            "org.mariadb.jdbc.message.server.ErrorPacket",
+                                            "org.postgresql.core.v3.QueryExecutorImpl",
+                                            "org.jooq.tools.LoggerListener",
+                                            "com.shop.Orders")) {
+                                span.log(900, logger, () -> "a line", null);
+                            }
+                        });
+
+        assertThat(job.read(0).logs())
+                .extracting(Span.Log::logger)
+                .containsExactly("com.shop.Orders");
+    }
+
+    @Test
+    void thePercentilesOfOneOperationAreCloseToItsDuration() {
+        for (long micros = 1000; micros < 60_000_000; micros += micros / 50) {
+            var meter = new Meter();
+            meter.count(0, micros * 1000, false);
+
+            assertThat(meter.traffic(0).percentileMicros(0.99))
+                    .isCloseTo(micros, within(micros / 8));
+        }
     }
 
     @Test
