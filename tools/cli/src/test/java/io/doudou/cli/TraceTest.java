@@ -133,6 +133,13 @@ class TraceTest {
     }
 
     @Test
+    void aPortWithoutPagesLeadsToTheConsoleOfDoudouRun() {
+        var run = doudou("trace", "--node", web.address() + "/front-door");
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.output()).contains("does not show its traces", "Under doudou run");
+    }
+
+    @Test
     void anUnknownIdIsExplained() {
         var run = doudou("trace", "nothing", "--node", web.address());
         assertThat(run.status()).isEqualTo(1);

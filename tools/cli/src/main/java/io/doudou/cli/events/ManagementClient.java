@@ -54,7 +54,7 @@ public final class ManagementClient {
         } catch (IOException silent) {
             throw new Failure(
                     "no node responds at " + address + " (" + silent + ")",
-                    List.of("Start the service, or name a running node with --node."));
+                    advice(path, "Start the service, or name a running node with --node."));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Failure("interrupted", stopped);
@@ -106,13 +106,25 @@ public final class ManagementClient {
                     "the program at "
                             + address
                             + " does not show its "
-                            + (path.startsWith("/api/") ? "traces" : "queues"),
-                    List.of(
+                            + (isOfConsole(path) ? "traces" : "queues"),
+                    advice(
+                            path,
                             "It needs GDD_MANAGE_ENABLE=true; with GDD_MANAGE_PORT, ask that"
                                     + " port."));
         }
         throw new Failure(
                 "the node at " + address + " responds with status " + status + ": " + detail);
+    }
+
+    /** Under {@code doudou run} the default port is that of the gateway, which has no pages. */
+    private static List<String> advice(String path, String line) {
+        return isOfConsole(path)
+                ? List.of(line, "Under doudou run, ask its console, such as --node localhost:6061.")
+                : List.of(line);
+    }
+
+    private static boolean isOfConsole(String path) {
+        return path.startsWith("/api/");
     }
 
     private static Json parse(String body) {
