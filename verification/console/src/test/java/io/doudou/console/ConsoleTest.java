@@ -106,6 +106,19 @@ class ConsoleTest {
     }
 
     @Test
+    void aFrequentFailureLeavesRoomForARareOneBesideTheMap() throws Exception {
+        // The advisor is not running.
+        eventually(PATIENCE, () -> shop.get("/advice") >= 500);
+        firstOf("traces?kind=failed&route=advice");
+        for (int i = 0; i < 5; i++) {
+            failedCheckout("551" + i);
+        }
+        open("");
+        awaitText("#panel .failed", "account 5514 is closed");
+        assertThat(text("#panel .failed")).contains("GET /advice");
+    }
+
+    @Test
     void newFiguresMoveNeitherTheMapNorTheFocus() throws Exception {
         open("#/map?filter=ledger");
         var ledger = "[data-key='service:ledger']";
@@ -152,6 +165,7 @@ class ConsoleTest {
         awaitText("[aria-label=Jobs]", "newsletter");
         browser.click(".dead-letters");
         awaitText("[aria-label^='Dead letters']", "the mailbox is full");
+        awaitFocus("[aria-label^='Dead letters']");
         browser.click("[aria-label^='Dead letters'] td a");
         awaitText("[aria-label^='Dead letters']", "{\"book\":1}");
         browser.click("td .replay");

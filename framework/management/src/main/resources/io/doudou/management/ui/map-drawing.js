@@ -59,7 +59,7 @@ function card(vertex, box, chosen) {
   const attributes = link({ vertex: vertex.id }, box, words, vertex.id === chosen.vertex);
   return h("a", { ...attributes, key: vertex.id, class: ["vertex", vertex.kind, isService(vertex) && toneOf(vertex.health)] },
     h("span", { class: "title" }, kindIcon(vertex),
-      h("span", { class: "names" }, h("b", null, vertex.name), h("small", null, subtitle(vertex))),
+      h("span", { class: "names" }, h("b", null, shortName(vertex)), h("small", null, subtitle(vertex))),
       isService(vertex) && h("span", { class: toneOf(vertex.health) }, icon(toneOf(vertex.health)))),
     isService(vertex) && served(vertex));
 }
@@ -68,14 +68,20 @@ export function kindIcon({ kind }) {
   return h("span", { class: ["kind", kind] }, icon(kind));
 }
 
+/** The addresses of databases begin alike, and differ at their end. */
+function shortName({ kind, name }) {
+  return kind === "database" ? name.replace(/^([a-z]\w*:)+\/*/, "").split(/[/\\]/).slice(-3).join("/") || name : name;
+}
+
 function subtitle(vertex) {
+  if (vertex.kind === "database") return `${kindOf(vertex)} · ${vertex.name.split(":")[0]}`;
   if (!isService(vertex)) return vertex.kind === "clients" ? "" : kindOf(vertex);
   return [nodesOf(vertex), vertex.foreign ? vertex.runtime : vertex.versions?.join(", ")].filter(Boolean).join(" · ");
 }
 
 function served(vertex) {
   if (!hasTraffic(vertex)) {
-    const isSilent = vertex.foreign || vertex.health === "unknown";
+    const isSilent = vertex.calls === undefined;
     return h("span", { class: "served idle" }, isSilent ? "Reports no figures" : vertex.isReceiving ? "Receives events" : "No requests");
   }
   const { rate, errors, p99 } = figures(vertex);

@@ -5,10 +5,11 @@ import { fittingScale } from "./pan-zoom.js";
 import { isService } from "./system.js";
 
 const SERVICE = { width: 196, height: 88 };
-const RESOURCE = { width: 168, height: 48 };
-const CLIENTS = { width: 104, height: 40 };
-const LABEL = { width: 92, height: 38 };
+const RESOURCE = { width: 196, height: 48 };
+const CLIENTS = { width: 112, height: 40 };
+const LABEL = { width: 116, height: 36 };
 const GAP = 28;
+const CELL = { width: SERVICE.width + GAP, height: SERVICE.height + GAP };
 
 let last = {};
 
@@ -21,8 +22,8 @@ export function layout({ vertices, edges }, frame) {
   const sorted = { vertices: sortedBy(vertices, ({ id }) => id), edges: sortedBy(edges, edgeId) };
   const key = JSON.stringify([sorted.vertices.map(({ id }) => id), sorted.edges.map(edgeId), innerWidth, innerHeight]);
   if (key !== last.key) {
-    const [across, down] = ["LR", "TB"].map((direction) => placeAll(sorted, direction));
-    last = { key, drawing: fittingScale(across, frame) >= fittingScale(down, frame) ? across : down };
+    const drawings = ["LR", "TB"].flatMap((direction) => placeAll(sorted, direction));
+    last = { key, drawing: drawings.reduce((best, next) => (fittingScale(next, frame) > fittingScale(best, frame) ? next : best)) };
   }
   return last.drawing;
 }
@@ -31,29 +32,40 @@ function sortedBy(items, key) {
   return items.toSorted((one, other) => (key(one) < key(other) ? -1 : 1));
 }
 
-/** Vertices without an edge go into rows below the others; dagre would put them in one long line. */
+/** Vertices without an edge go below the others, or beside them; dagre would put them in one long line. */
 function placeAll({ vertices, edges }, direction) {
   const ends = new Set(edges.flatMap(({ from, to }) => [from, to]));
   const { true: linked = [], false: single = [] } = Object.groupBy(vertices, ({ id }) => ends.has(id));
   const drawing = linked.length > 0
     ? place({ vertices: linked, edges }, direction)
-    : { width: 0, height: -GAP, boxes: new Map(), lines: new Map() };
-  const [across, down] = [SERVICE.width + GAP, SERVICE.height + GAP];
-  const columns = Math.min(single.length, Math.max(Math.floor(drawing.width / across), Math.ceil(Math.sqrt(single.length))));
-  single.forEach((vertex, at) => drawing.boxes.set(vertex.id, {
+    : { width: -GAP, height: -GAP, boxes: new Map(), lines: new Map() };
+  if (single.length === 0) return [drawing];
+  const fitting = (length, step) => Math.max(Math.floor(length / step), Math.ceil(Math.sqrt(single.length)));
+  return [
+    withGrid(drawing, single, Math.min(single.length, fitting(drawing.width, CELL.width)), { left: 0, top: drawing.height + GAP }),
+    withGrid(drawing, single, Math.ceil(single.length / fitting(drawing.height, CELL.height)), { left: drawing.width + GAP, top: 0 }),
+  ];
+}
+
+function withGrid(drawing, vertices, columns, { left, top }) {
+  const boxes = vertices.map((vertex, at) => [vertex.id, {
     ...sizeOf(vertex),
-    x: (at % columns) * across + SERVICE.width / 2,
-    y: drawing.height + GAP + Math.floor(at / columns) * down + SERVICE.height / 2,
-  }));
-  const rows = columns && Math.ceil(single.length / columns);
-  return { ...drawing, width: Math.max(drawing.width, columns * across - GAP), height: drawing.height + rows * down };
+    x: left + (at % columns) * CELL.width + SERVICE.width / 2,
+    y: top + Math.floor(at / columns) * CELL.height + SERVICE.height / 2,
+  }]);
+  return {
+    ...drawing,
+    boxes: new Map([...drawing.boxes, ...boxes]),
+    width: Math.max(drawing.width, left + columns * CELL.width - GAP),
+    height: Math.max(drawing.height, top + Math.ceil(vertices.length / columns) * CELL.height - GAP),
+  };
 }
 
 /** dagre keeps names as keys of plain objects, so it gets numbers in place of users' names. */
 function place({ vertices, edges }, rankdir) {
   const numbers = new Map(vertices.map(({ id }, at) => [id, `v${at}`]));
   const ends = ({ from, to }) => [numbers.get(from), numbers.get(to)];
-  const graph = new dagre.graphlib.Graph().setGraph({ rankdir, nodesep: GAP, edgesep: 16, ranksep: 48 });
+  const graph = new dagre.graphlib.Graph().setGraph({ rankdir, nodesep: GAP, edgesep: 16, ranksep: 40 });
   vertices.forEach((vertex) => graph.setNode(numbers.get(vertex.id), { ...sizeOf(vertex) }));
   edges.forEach((edge) => graph.setEdge(...ends(edge), { ...LABEL, labelpos: "c" }));
   dagre.layout(graph);

@@ -22,7 +22,7 @@ export function heading(title, note, ...actions) {
 }
 
 export function section(title, content, ...actions) {
-  return h("section", { class: "card", key: title, "aria-label": title },
+  return h("section", { class: "card", key: title, "aria-label": title, tabindex: -1 },
     h("header", null, h("h2", null, title), actions), content);
 }
 

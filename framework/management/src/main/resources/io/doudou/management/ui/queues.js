@@ -18,6 +18,8 @@ const PROGRESS_REQUESTS_MAX = 600;
 
 const replays = new Change();
 
+let revealed;
+
 export function queues({ queues = [] }, { queue, topic, node, letter }) {
   return queues.length > 0 && [
     section("Queues", table([
@@ -30,6 +32,17 @@ export function queues({ queues = [] }, { queue, topic, node, letter }) {
     ], queues, (row) => JSON.stringify([row.queue, row.topic, row.node]))),
     queue && deadLetters({ node, queue, topic }, letter),
   ];
+}
+
+/** Dead letters open at the end of a long page, so the view and the focus follow them once they are loaded. */
+export function revealDeadLetters({ queue, topic, node }) {
+  const card = document.querySelector("[aria-label^='Dead letters']");
+  const shown = card && !card.querySelector(".loading") && JSON.stringify([queue, topic, node]);
+  if (shown && shown !== revealed) {
+    card.focus({ preventScroll: true });
+    card.scrollIntoView({ block: "nearest" });
+  }
+  revealed = card && (shown || revealed);
 }
 
 function state({ failure, failingSince, error }) {

@@ -7,7 +7,7 @@ import { percent, rate } from "./format.js";
 import { icon } from "./icons.js";
 import { read } from "./live.js";
 import { heading, loaded, note, status } from "./parts.js";
-import { queues } from "./queues.js";
+import { queues, revealDeadLetters } from "./queues.js";
 import { href, pageOf, search } from "./router.js";
 import { jobs, methods, neighbours, nodes } from "./service-tables.js";
 import { historyOf, nodesOf, readSystem, services } from "./system.js";
@@ -37,7 +37,8 @@ export function draw({ name, query }) {
   ]);
 }
 
-export function drawn({ name }) {
+export function drawn({ name, query }) {
+  revealDeadLetters(query);
   document.querySelectorAll(".chart").forEach((element, at) => drawChart(element, historyOf(name), ...CHARTS[at]));
 }
 

@@ -10,6 +10,9 @@ import { millis } from "./traffic.js";
 
 const SHORT_LIST = 4;
 
+/** How many failed traces are searched for different failures. */
+const FAILURES_MAX = 50;
+
 /** A list stands still while the reader is about to choose from it. */
 export function readTraces(query) {
   return read(endpoint("traces", query), { heldBy: ".traces:hover, .traces :focus-visible" });
@@ -17,7 +20,8 @@ export function readTraces(query) {
 
 /** The last failed and the slowest traces that meet a filter. */
 export function shortTraceLists(filter) {
-  const [failed, slow] = ["failed", "slow"].map((kind) => readTraces({ ...filter, kind, max: SHORT_LIST }));
+  const failed = readTraces({ ...filter, kind: "failed", max: FAILURES_MAX });
+  const slow = readTraces({ ...filter, kind: "slow", max: SHORT_LIST });
   if (failed.error?.status === 403) return loaded(failed);
   return [
     shortList(failed, "Failed", { ...filter, kind: "failed" }, "No request has failed."),
@@ -28,7 +32,14 @@ export function shortTraceLists(filter) {
 function shortList(source, title, query, nothing) {
   return h("section", { class: ["short", query.kind], key: title, "aria-label": `${title} traces` },
     h("h3", null, title, h("a", { href: href("traces", "", query), "aria-label": `All ${title.toLowerCase()} traces` }, "All")),
-    loaded(source, ({ traces }) => (traces.length > 0 ? traceList(traces) : h("p", { class: "nothing" }, nothing))));
+    loaded(source, ({ traces }) => (traces.length > 0 ? traceList(varied(traces)) : h("p", { class: "nothing" }, nothing))));
+}
+
+/** The first trace of each kind of failure goes before the repeats, so that a frequent one hides no other. */
+function varied(traces) {
+  const kinds = Map.groupBy(traces, (trace) => JSON.stringify([trace.service, nameOf(trace), trace.errorService, trace.error?.split(":")[0]]));
+  const shown = [...new Set([...[...kinds.values()].map(([first]) => first), ...traces])].slice(0, SHORT_LIST);
+  return traces.filter((trace) => shown.includes(trace));
 }
 
 export function traceList(traces) {
