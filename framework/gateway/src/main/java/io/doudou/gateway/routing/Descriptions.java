@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class Descriptions {
     private final Workers workers;
     private final Ticker ticker;
     private final Runnable changed;
-    private final Map<Process, Fetch> fetches = new ConcurrentHashMap<>();
+    private final Map<NodeProcess, Fetch> fetches = new ConcurrentHashMap<>();
 
     /** When a process is asked. */
     enum Asking {
@@ -52,7 +53,7 @@ final class Descriptions {
      *
      * @param identity tells it from an earlier process at the address
      */
-    record Process(String address, String identity, Asking asking) {}
+    record NodeProcess(String address, String identity, Asking asking) {}
 
     /**
      * @param changed called after an attempt has changed what is known
@@ -65,11 +66,11 @@ final class Descriptions {
     }
 
     /** Begins to ask new processes, and forgets all others. Called by one thread. */
-    void follow(Set<Process> processes) {
-        for (var entry : fetches.entrySet()) {
-            if (!processes.contains(entry.getKey())) {
-                fetches.remove(entry.getKey());
-                entry.getValue().worker.close();
+    void follow(Set<NodeProcess> processes) {
+        for (var fetch : List.copyOf(fetches.values())) {
+            if (!processes.contains(fetch.process)) {
+                fetches.remove(fetch.process);
+                fetch.worker.close();
             }
         }
         for (var process : processes) {
@@ -82,7 +83,7 @@ final class Descriptions {
     }
 
     /** Empty while the process has not responded. */
-    Optional<Description> of(Process process) {
+    Optional<Description> of(NodeProcess process) {
         return Optional.ofNullable(fetches.get(process)).map(fetch -> fetch.known);
     }
 
@@ -94,14 +95,14 @@ final class Descriptions {
     /** The attempts to get the description of one process. */
     private final class Fetch {
 
-        private final Process process;
+        private final NodeProcess process;
         private final Worker worker;
         private volatile @Nullable Description known;
         private volatile boolean isAsked;
         private Duration pause = RETRY_MIN;
         private int failures;
 
-        Fetch(Process process) {
+        Fetch(NodeProcess process) {
             this.process = process;
             this.worker = workers.create("gateway-descriptions", this::run);
             worker.atEnd(() -> source.disconnect(process.address()));

@@ -2,7 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.app.gateway.GatewayHook;
 import io.doudou.gateway.routing.Descriptions.Asking;
-import io.doudou.gateway.routing.Descriptions.Process;
+import io.doudou.gateway.routing.Descriptions.NodeProcess;
 import io.doudou.http.dispatch.PublicDocument;
 import io.doudou.http.socket.NodeAddress;
 import io.doudou.registry.Node;
@@ -47,7 +47,7 @@ final class Members {
     private record Last(List<Member> members, Optional<Long> lostNanos) {}
 
     /** A node before its description is known; it has no process if it is not asked for one. */
-    private record Listed(Member member, Optional<Process> process) {}
+    private record Listed(Member member, Optional<NodeProcess> process) {}
 
     Members(Registry registry, Descriptions descriptions, RoutingSettings settings) {
         this.registry = registry;
@@ -60,7 +60,7 @@ final class Members {
         var listed = new TreeMap<String, List<Listed>>();
         last.keySet().forEach(name -> listed.put(name, List.of()));
         services.forEach((name, versions) -> listed.put(name, listed(name, versions)));
-        var processes = new HashSet<Process>();
+        var processes = new HashSet<NodeProcess>();
         listed.values().forEach(all -> all.forEach(it -> it.process().ifPresent(processes::add)));
         descriptions.follow(Set.copyOf(processes));
         var groups = new TreeMap<String, Group>();
@@ -120,8 +120,9 @@ final class Members {
         return new Listed(
                 member,
                 stamp != null
-                        ? Optional.of(new Process(address, stamp, Asking.ONCE))
-                        : settings.asking(name).map(how -> new Process(address, unstamped, how)));
+                        ? Optional.of(new NodeProcess(address, stamp, Asking.ONCE))
+                        : settings.asking(name)
+                                .map(how -> new NodeProcess(address, unstamped, how)));
     }
 
     private Group group(String name, List<Listed> nodes, long nowNanos) {
