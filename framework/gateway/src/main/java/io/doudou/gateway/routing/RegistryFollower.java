@@ -112,7 +112,7 @@ final class RegistryFollower {
     }
 
     private void update(Set<String> names) {
-        for (var each : followed.values()) {
+        for (var each : List.copyOf(followed.values())) {
             if (!each.isNamed && !names.contains(each.name) && List.of().equals(each.versions)) {
                 followed.remove(each.name);
                 each.worker.close();

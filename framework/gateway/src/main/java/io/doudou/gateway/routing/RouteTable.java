@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 
@@ -180,7 +181,7 @@ final class RouteTable {
         return new Routing.Refused(fault, allow);
     }
 
-    private TreeSet<String> verbs(String path) {
+    private Set<String> verbs(String path) {
         var verbs = new TreeSet<>(trees.keySet());
         verbs.add("HEAD");
         verbs.removeIf(verb -> find(verb, path) == null);

@@ -28,22 +28,6 @@ record Processors(Module module, List<Coordinates> paths) {
 
     private static final Pattern COORDINATES = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.+-]+");
 
-    private static final String POM =
-            """
-            <project xmlns="http://maven.apache.org/POM/4.0.0">
-              <modelVersion>4.0.0</modelVersion>
-              <parent>
-                <groupId>io.doudou</groupId>
-                <artifactId>doudou-parent</artifactId>
-                <version>%s</version>
-                <relativePath />
-              </parent>
-              <artifactId>processors</artifactId>
-              <dependencies>
-            %s  </dependencies>
-            </project>
-            """;
-
     /**
      * The processors of a module; empty if it has none, or only Maven can tell which they are.
      *
@@ -89,7 +73,21 @@ record Processors(Module module, List<Coordinates> paths) {
 
     private String pom(String doudouVersion) {
         var dependencies = paths.stream().map(Coordinates::dependency);
-        return POM.formatted(doudouVersion, dependencies.collect(Collectors.joining()));
+        return """
+        <project xmlns="http://maven.apache.org/POM/4.0.0">
+          <modelVersion>4.0.0</modelVersion>
+          <parent>
+            <groupId>io.doudou</groupId>
+            <artifactId>doudou-parent</artifactId>
+            <version>%s</version>
+            <relativePath />
+          </parent>
+          <artifactId>processors</artifactId>
+          <dependencies>
+        %s  </dependencies>
+        </project>
+        """
+                .formatted(doudouVersion, dependencies.collect(Collectors.joining()));
     }
 
     /** The jars, if Maven has listed them for these processors. */

@@ -12,18 +12,6 @@ import java.util.stream.Collectors;
  */
 public final class Reactor {
 
-    private static final String POM =
-            """
-            <project xmlns="http://maven.apache.org/POM/4.0.0">
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>io.doudou.run</groupId>
-              <artifactId>projects</artifactId>
-              <version>1</version>
-              <packaging>pom</packaging>
-              <modules>%s</modules>
-            </project>
-            """;
-
     private final Repository repository;
     private final Maven maven;
     private final Path work;
@@ -93,7 +81,19 @@ public final class Reactor {
                         .map(path -> "<module>" + path + "</module>")
                         .collect(Collectors.joining());
         var file = work.resolve("pom.xml");
-        FileTree.write(file, POM.formatted(modules));
+        var pom =
+                """
+                <project xmlns="http://maven.apache.org/POM/4.0.0">
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>io.doudou.run</groupId>
+                  <artifactId>projects</artifactId>
+                  <version>1</version>
+                  <packaging>pom</packaging>
+                  <modules>%s</modules>
+                </project>
+                """
+                        .formatted(modules);
+        FileTree.write(file, pom);
         return file;
     }
 }
