@@ -222,7 +222,9 @@ public final class GossipRegistry implements Registry {
                             .application(exchange)
                             .start();
             joined = new Joined(cluster, new LocalOffer(host(cluster.self()), meta));
-            // The next look-up finds the present members, even if the first event is late.
+            // The next look-up finds the present members with all their services, even if the
+            // first event is late.
+            exchange.start(state -> apply(Catalogs.read(state)));
             cluster.members().forEach(member -> changed(new MemberEvent.MemberJoined(member)));
             cluster.watch(this::changed);
         }

@@ -5,6 +5,7 @@ import io.doudou.gossip.wire.Bytes;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
@@ -29,7 +30,18 @@ final class OfferExchange implements ClusterApplication, AutoCloseable {
     OfferExchange(Consumer<byte[]> receiver, Workers workers) {
         this.reader =
                 workers.create("gossip-offers", () -> receiver.accept(waiting.take().toArray()));
-        reader.start();
+    }
+
+    /**
+     * Starts the reading thread. The states that came with the join go to {@code first} before, on
+     * this thread.
+     */
+    void start(Consumer<byte[]> first) {
+        try {
+            List.copyOf(waiting).forEach(message -> first.accept(message.toArray()));
+        } finally {
+            reader.start();
+        }
     }
 
     /** Sets the state that is sent to others. */

@@ -1,5 +1,6 @@
 package io.doudou.gossip.discovery;
 
+import static io.doudou.gossip.GossipOptions.JOIN_TIMEOUT;
 import static io.doudou.gossip.GossipOptions.SYNC_INTERVAL;
 import static io.doudou.testkit.Eventually.eventually;
 import static io.doudou.testkit.Eventually.seen;
@@ -75,6 +76,17 @@ class TwoMembersTest {
         try (var watch = second.watch("usersvc")) {
             seen(watch, found -> found.equals(List.of(service)));
         }
+    }
+
+    /** A gateway is ready after its first listing. */
+    @Test
+    void theFirstListingHasTheServicesThatDoNotFitIntoTheMetadata() {
+        var first = registry("first", port, 0, 1);
+        var names = IntStream.range(0, 20).mapToObj(i -> "service" + i).toList();
+        names.forEach(name -> first.register(Service.of(name, List.of(NODE))));
+        var patient = settings("second", 0, port, 1).with(JOIN_TIMEOUT, Duration.ofMinutes(1));
+
+        assertThat(registry(patient).list()).containsExactlyInAnyOrderElementsOf(names);
     }
 
     @Test
