@@ -89,7 +89,12 @@ final class Assembly implements GatewayHook {
         var login = new LoginRelay(settings, parts.logins());
         var routes =
                 GatewayRoutes.start(
-                        settings, parts.registry(), parts.engine(), new Random(), parts.ticker());
+                        settings,
+                        parts.registry(),
+                        parts.engine(),
+                        parts.server().dispatcher()::hasRoute,
+                        new Random(),
+                        parts.ticker());
         opened = new Opened(routes, login);
         Router router = new TableRouter(routes, login, staticFolder);
         if (!settings.get(McpOptions.PATH).isEmpty()) {

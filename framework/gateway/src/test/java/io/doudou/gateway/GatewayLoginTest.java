@@ -58,6 +58,8 @@ class GatewayLoginTest {
         settings.put("GDD_LOGIN_CLIENT_ID", "library");
         settings.put("GDD_LOGIN_CLIENT_SECRET", "secret");
         settings.put("GDD_LOGIN_API_KEYS", "shop:" + KEY + ":reader");
+        // Such as USER or HOME: a variable with the name of a service does not make it foreign.
+        settings.put("WHO", "root");
         settings.put("GDD_CORS_ORIGINS", APP);
         settings.put("GDD_RATE_ROUTES", "GET /limited=2/h");
         settings.put("GDD_GATEWAY_PREFIXES", "/outside=" + outside.address());
@@ -140,12 +142,14 @@ class GatewayLoginTest {
         var settings =
                 Map.of(
                         "GDD_LOGIN_API_KEYS", "shop:" + KEY + ":reader",
-                        "GDD_GATEWAY_PREFIXES", "/outside=" + outside.address(),
+                        "GDD_GATEWAY_PREFIXES",
+                                "/outside=%s,/seen=%<s/seen".formatted(outside.address()),
                         "GDD_LOGIN_FORWARD", URI.create(outside.address()).getAuthority());
         var other = Gateway.on(cluster.alone(settings)).start();
         cluster.await(other, "/outside/seen", 401);
 
         assertThat(cluster.get(other, "/outside/seen", "X-API-Key", KEY).body()).contains(KEY);
+        assertThat(cluster.get(other, "/seen", "X-API-Key", KEY).body()).contains(KEY);
     }
 
     @Test
@@ -195,6 +199,8 @@ class GatewayLoginTest {
     @ParameterizedTest
     @CsvSource({
         "/orders/7%3Ftab%3D2,/orders/7?tab=2",
+        "/b%C3%BCcher/%E4%B9%A6%3Fq%3Da+b%2520c,/b%C3%BCcher/%E4%B9%A6?q=a%20b%20c",
+        "/%C4%AFother.example,/%C4%AFother.example",
         "//other.example,/",
         "/%5Cother.example,/",
         "/%09/other.example,/",

@@ -117,14 +117,36 @@ class PublicPortTest {
         try (var log = new LogLines(GatewayRoutes.class)) {
             Gateway.on(cluster.join(Map.of())).start();
             var service = cluster.join(Map.of()).serve(WhoService.routes()).start();
-            log.await("route added: GET /staff to who");
+            eventually(() -> !log.with("route added: GET /staff to who").isEmpty());
 
             var next = Route.of("Next", "GET", "/next", _ -> Response.noContent()).asPublic();
             cluster.join(Map.of()).serve(Routes.of("who", getClass()).route(next)).start();
-            log.await("route added: GET /next to who");
+            eventually(() -> !log.with("route added: GET /next to who").isEmpty());
             service.close();
 
-            log.await("route removed: GET /staff to who");
+            eventually(() -> !log.with("route removed: GET /staff to who").isEmpty());
+        }
+    }
+
+    @Test
+    void aRouteAtAPathOfTheGatewayItselfIsReported() throws Exception {
+        var routes =
+                Routes.of("papers", getClass())
+                        .route(Route.of("Docs", "GET", "/docs", _ -> Response.noContent()))
+                        .route(Route.of("Add", "POST", "/docs", _ -> Response.noContent()));
+        cluster.join(Map.of()).serve(routes.asPublic()).start();
+        try (var log = new LogLines(GatewayRoutes.class)) {
+            var gateway = Gateway.on(cluster.join(Map.of())).start();
+
+            eventually(
+                    () ->
+                            !log.with(
+                                            "GET /docs of papers is not routed: the gateway serves"
+                                                    + " that path itself")
+                                    .isEmpty());
+            cluster.await(gateway, "/health/ready", 200);
+            assertThat(cluster.send("POST", gateway.address() + "/docs").statusCode())
+                    .isEqualTo(204);
         }
     }
 

@@ -5,6 +5,7 @@ import io.doudou.http.AccessOptions;
 import io.doudou.http.Filter;
 import io.doudou.http.LoginScheme;
 import io.doudou.http.Surface;
+import io.doudou.http.text.ServiceList;
 import io.doudou.option.Settings;
 
 import java.util.List;
@@ -36,9 +37,10 @@ public record LoginRelay(Settings settings, List<LoginScheme> logins) {
         if (logins.isEmpty()) {
             return Surface.Mount.NO_FILTER;
         }
-        var isTrusted =
-                AccessOptions.forwardsTo(service, settings)
-                        && !(hasFixedAddress && settings.get(AccessOptions.FORWARD).isBlank());
+        var listed = ServiceList.of(settings.get(AccessOptions.FORWARD));
+        // An address is listed by its host and port, whatever its path is.
+        var name = hasFixedAddress ? service.split("/", 2)[0] : service;
+        var isTrusted = listed.isUnset() ? !hasFixedAddress : listed.has(name);
         return new CredentialFilter(isTrusted, keyHeaders());
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.gateway.routing;
 
+import io.doudou.http.text.Percent;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * Decides which service owns each route. Used by one thread.
@@ -33,6 +36,7 @@ final class Claims {
                     .thenComparing(claim -> claim.key().method());
 
     private final List<Prefix> prefixes;
+    private final BiPredicate<String, String> isOwn;
     private Map<Claim.Key, Claim> known = Map.of();
     private final Map<Claim.Key, Long> vacantSinceNanos = new HashMap<>();
 
@@ -48,8 +52,12 @@ final class Claims {
     /** Claims can overlap only within one of these. */
     private record Lane(String method, int segments) {}
 
-    Claims(List<Prefix> prefixes) {
+    /**
+     * @param isOwn whether the gateway itself serves a verb at a path
+     */
+    Claims(List<Prefix> prefixes, BiPredicate<String, String> isOwn) {
         this.prefixes = prefixes;
+        this.isOwn = isOwn;
     }
 
     Grants update(Map<String, Members.Group> groups, long nowNanos) {
@@ -158,6 +166,10 @@ final class Claims {
     private Optional<String> reservation(Claim claim) {
         if (RouteTable.isManagement(claim.pattern())) {
             return Optional.of("management pages use that path; change it");
+        }
+        // Escaped, because a pattern is no request, and one that cannot be decoded would throw.
+        if (isOwn.test(claim.key().method(), Percent.encode(claim.pattern()).replace("%2F", "/"))) {
+            return Optional.of("the gateway serves that path itself; change one of them");
         }
         return prefixes.stream()
                 .filter(prefix -> !prefix.isCatchAll() && prefix.covers(claim.pattern()))

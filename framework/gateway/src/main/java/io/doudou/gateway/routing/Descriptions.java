@@ -92,6 +92,17 @@ final class Descriptions {
         return fetches.values().stream().allMatch(fetch -> fetch.isAsked);
     }
 
+    /**
+     * Whether a process should have a description, and has neither given it nor failed for long.
+     */
+    boolean isAwaited(NodeProcess process) {
+        var fetch = fetches.get(process);
+        return process.asking() != Asking.SELDOM
+                && fetch != null
+                && fetch.known == null
+                && !fetch.isGivenUp;
+    }
+
     /** The attempts to get the description of one process. */
     private final class Fetch {
 
@@ -99,6 +110,7 @@ final class Descriptions {
         private final Worker worker;
         private volatile @Nullable Description known;
         private volatile boolean isAsked;
+        private volatile boolean isGivenUp;
         private Duration pause = RETRY_MIN;
         private int failures;
 
@@ -149,6 +161,8 @@ final class Descriptions {
 
         private void failed(RuntimeException failure) {
             if (++failures == FAILURES_TO_WARN) {
+                isGivenUp = true;
+                changed.run();
                 LOG.log(
                         process.asking() == Asking.SELDOM ? Level.DEBUG : Level.WARNING,
                         "cannot read the public routes of the node at {0}, and will try again: {1}",

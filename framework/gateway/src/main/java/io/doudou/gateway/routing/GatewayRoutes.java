@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
@@ -35,7 +36,6 @@ public final class GatewayRoutes implements AutoCloseable {
     private final Workers workers;
     private final Semaphore changes = new Semaphore(1);
     private final RegistryFollower follower;
-    private final Descriptions descriptions;
     private final Members members;
     private final Claims claims;
     private final PublicServices services = new PublicServices();
@@ -54,6 +54,7 @@ public final class GatewayRoutes implements AutoCloseable {
             RoutingSettings settings,
             Registry registry,
             DescriptionSource source,
+            BiPredicate<String, String> isOwn,
             IntSupplier dice,
             Ticker ticker) {
         this.settings = settings;
@@ -62,9 +63,9 @@ public final class GatewayRoutes implements AutoCloseable {
         this.ticker = ticker;
         this.workers = new Workers(ticker);
         this.follower = new RegistryFollower(registry, workers, ticker, changes::release);
-        this.descriptions = new Descriptions(source, workers, ticker, changes::release);
+        var descriptions = new Descriptions(source, workers, ticker, changes::release);
         this.members = new Members(registry, descriptions, settings);
-        this.claims = new Claims(settings.prefixes());
+        this.claims = new Claims(settings.prefixes(), isOwn);
         this.nodes = new RoutedNodes(registry);
         var empty = new RouteTable(List.of(), List.of(), dice);
         this.state = new State(empty, List.of(), List.of(), false, false);
@@ -73,6 +74,7 @@ public final class GatewayRoutes implements AutoCloseable {
     /**
      * Begins to follow the registry, and returns at once.
      *
+     * @param isOwn whether the gateway itself serves a verb at a path
      * @param random chooses the version for a request; must be thread-safe
      * @throws IllegalArgumentException if a setting is invalid
      */
@@ -80,12 +82,14 @@ public final class GatewayRoutes implements AutoCloseable {
             Settings settings,
             Registry registry,
             Engine engine,
+            BiPredicate<String, String> isOwn,
             RandomGenerator random,
             Ticker ticker) {
         return start(
                 RoutingSettings.of(settings),
                 registry,
                 new DescriptionClient(settings, engine, ticker),
+                isOwn,
                 () -> random.nextInt(VersionRule.ALL),
                 ticker);
     }
@@ -94,9 +98,10 @@ public final class GatewayRoutes implements AutoCloseable {
             RoutingSettings settings,
             Registry registry,
             DescriptionSource source,
+            BiPredicate<String, String> isOwn,
             IntSupplier dice,
             Ticker ticker) {
-        var routes = new GatewayRoutes(settings, registry, source, dice, ticker);
+        var routes = new GatewayRoutes(settings, registry, source, isOwn, dice, ticker);
         routes.follower.start(settings.named(registry), settings.services().isEmpty());
         routes.workers.create("gateway-routes", routes::rebuildAfterChange).start();
         routes.workers.create("gateway-expiry", routes::expire).start();
@@ -119,7 +124,7 @@ public final class GatewayRoutes implements AutoCloseable {
     }
 
     /** A part of the routes could send a request to the wrong service, so none is used. */
-    private Routing route(String method, String target, HeaderList headers, Kind kind) {
+    Routing route(String method, String target, HeaderList headers, Kind kind) {
         var now = state;
         if (!now.isReady()) {
             var detail = "The gateway has not read the registry yet.";
@@ -180,7 +185,7 @@ public final class GatewayRoutes implements AutoCloseable {
         var nowNanos = ticker.nanos();
         var groups = members.update(listed, nowNanos);
         var isReady = state.isReady();
-        if (!isReady && isListed && descriptions.areAllAsked()) {
+        if (!isReady && isListed && members.isComplete(listed)) {
             isReady = true;
             groups = members.update(listed, nowNanos);
         }

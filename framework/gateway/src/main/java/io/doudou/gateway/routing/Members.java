@@ -23,8 +23,9 @@ import java.util.TreeMap;
 /**
  * Joins the nodes of the registry with their descriptions. Used by one thread.
  *
- * <p>The last nodes of a service stay for a while after the registry has lost them, as they do in a
- * client: they may only be busy, or be replaced at the same address by a live reload.
+ * <p>The last nodes of a service with public routes stay for a while after the registry has lost
+ * them, as they do in a client: they may only be busy, or be replaced at the same address by a live
+ * reload.
  */
 final class Members {
 
@@ -66,6 +67,19 @@ final class Members {
         var groups = new TreeMap<String, Group>();
         listed.forEach((name, nodes) -> groups.put(name, group(name, nodes, nowNanos)));
         return groups;
+    }
+
+    /** Whether each node was asked, and no service still waits for its first description. */
+    boolean isComplete(Map<String, List<Service>> services) {
+        return descriptions.areAllAsked()
+                && services.entrySet().stream()
+                        .noneMatch(it -> isAwaited(listed(it.getKey(), it.getValue())));
+    }
+
+    private boolean isAwaited(List<Listed> nodes) {
+        var processes = nodes.stream().flatMap(it -> it.process().stream()).toList();
+        return processes.stream().anyMatch(descriptions::isAwaited)
+                && processes.stream().allMatch(it -> descriptions.of(it).isEmpty());
     }
 
     /** Whether the result will change with time alone. */
@@ -158,10 +172,13 @@ final class Members {
                 .toList();
     }
 
-    /** Only a node with public routes may be reloaded behind its port after it has left. */
+    /**
+     * Another program may have the address by now. It refuses a request for a public route that it
+     * lacks, but would serve anything under a prefix.
+     */
     private boolean mayReturn(String name, Member member) {
-        var status = registry.status(name, member.node().id()).orElse(Sighting.Status.SUSPECT);
-        return status != Sighting.Status.DEAD
-                && (status != Sighting.Status.LEFT || !member.description().services().isEmpty());
+        var status = registry.status(name, member.node().id());
+        return !member.description().services().isEmpty()
+                && !status.equals(Optional.of(Sighting.Status.DEAD));
     }
 }

@@ -47,17 +47,24 @@ final class RouteTable {
     RouteTable(List<AnnouncedRoute> routes, List<PrefixRoute> prefixes, IntSupplier dice) {
         this.prefixes = prefixes;
         this.dice = dice;
+        var aliased = new HashMap<String, List<AnnouncedRoute>>();
         for (var route : routes) {
             var claim = route.claim();
             if (claim.isGrpc()) {
                 procedures.put(claim.pattern(), route);
-                procedures.putIfAbsent(withoutPackage(claim.pattern()), route);
+                aliases(claim)
+                        .forEach(
+                                it ->
+                                        aliased.computeIfAbsent(it, _ -> new ArrayList<>())
+                                                .add(route));
             } else {
                 trees.computeIfAbsent(claim.lane(), _ -> new PathTree<>())
                         .computeIfAbsent(claim.pattern(), new ArrayList<>(), HashMap::new)
                         .put(claim.key().method(), route);
             }
         }
+        aliased.values().removeIf(meant -> meant.size() > 1);
+        aliased.forEach((alias, meant) -> procedures.putIfAbsent(alias, meant.getFirst()));
     }
 
     /** Whether a path belongs to the management pages, which the gateway has too. */
@@ -67,10 +74,15 @@ final class RouteTable {
                         || path.charAt(MANAGEMENT.length()) == '/');
     }
 
-    /** Servers accept gRPC calls with any package in the path. */
-    private static String withoutPackage(String path) {
+    /**
+     * The other paths of a procedure: without a package, and with the name of its service, which
+     * our clients and those of go-micro send. Any other package may mean another service.
+     */
+    private static List<String> aliases(Claim claim) {
+        var path = claim.pattern();
         var dot = path.lastIndexOf('.', path.lastIndexOf('/'));
-        return dot < 0 ? path : "/" + path.substring(dot + 1);
+        var name = path.substring(Math.max(dot, 0) + 1);
+        return List.of("/" + name, "/" + claim.key().service() + "." + name);
     }
 
     Routing route(String method, String text, HeaderList headers, Kind kind) {
@@ -114,7 +126,7 @@ final class RouteTable {
         var path = target.path();
         var text = target.query().isEmpty() ? path : path + "?" + target.query();
         if (kind == Kind.GRPC) {
-            var called = procedures.getOrDefault(path, procedures.get(withoutPackage(path)));
+            var called = procedures.get(path);
             // The node reads the procedure from the path, so it gets the one that it announced.
             return called == null || !target.query().isEmpty()
                     ? null

@@ -15,7 +15,7 @@ import java.util.Map;
 /** The service that was first keeps all requests that its routes match. */
 class ClaimsTest {
 
-    private final Claims claims = new Claims(Prefix.parse("/pay=payments"));
+    private final Claims claims = new Claims(Prefix.parse("/pay=payments"), (_, _) -> false);
 
     @ParameterizedTest
     @CsvSource({

@@ -8,6 +8,7 @@ import io.doudou.app.Local;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Unreachable;
+import io.doudou.gateway.forward.Kind;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
@@ -41,7 +42,9 @@ final class DescribedCluster implements AutoCloseable {
 
     GatewayRoutes startGateway(Registry followed, Map<String, String> environment) {
         var settings = RoutingSettings.of(Local.settings(environment));
-        var gateway = GatewayRoutes.start(settings, followed, this::fetch, dice::get, ticker);
+        var gateway =
+                GatewayRoutes.start(
+                        settings, followed, this::fetch, (_, _) -> false, dice::get, ticker);
         gateways.add(gateway);
         return gateway;
     }
@@ -76,13 +79,20 @@ final class DescribedCluster implements AutoCloseable {
 
     static Description description(String service, long started, String... routes) {
         var all = Stream.of(routes).map(DescribedCluster::route).toList();
-        var part = Json.object().put("name", service).put("routes", all);
+        var part =
+                Json.object()
+                        .put("name", service)
+                        .put("protocols", Json.texts(List.of("grpc")))
+                        .put("routes", all);
         var json = Json.object().put("started", started).put("services", List.of(part));
         return Description.parse(json.compact().getBytes(UTF_8));
     }
 
     private static Json route(String text) {
         var words = text.split(" ", -1);
+        if (words[0].equals(Claim.GRPC)) {
+            return Json.object().put("method", "POST").put("procedure", words[1]);
+        }
         return Json.object()
                 .put("name", words[0] + words[1])
                 .put("method", words[0])
@@ -93,7 +103,9 @@ final class DescribedCluster implements AutoCloseable {
     /** The ids of the nodes for a request such as {@code GET /books/7}, or else its status. */
     static String ask(GatewayRoutes gateway, String request, String... headers) {
         var words = request.split(" ", -1);
-        return switch (gateway.route(words[0], words[1], HeaderList.of(headers))) {
+        var kind = words[0].equals(Claim.GRPC) ? Kind.GRPC : Kind.HTTP;
+        var method = kind == Kind.GRPC ? "POST" : words[0];
+        return switch (gateway.route(method, words[1], HeaderList.of(headers), kind)) {
             case Routing.Forward forward ->
                     forward.nodes().stream()
                             .map(Node::id)

@@ -25,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -87,6 +88,62 @@ class GatewayRoutesTest {
         cluster.ticker.advance(Duration.ofMillis(100));
 
         await(gateway, "GET /books", "a b");
+    }
+
+    @Test
+    void theGatewayIsNotReadyBecauseAServiceHasFailedOnceToDescribeItself() throws Exception {
+        cluster.register("books", "", new Node("b", address("b"), Map.of("public", "9")));
+        var gateway = cluster.startGateway(cluster.registry, NAMED);
+        cluster.ticker.awaitSleepers(2);
+        cluster.node("loans", "", "a", "GET /{any}");
+        eventually(() -> !gateway.nodes().lookup("loans").isEmpty());
+        cluster.node("loans", "", "c", "GET /{any}");
+        eventually(() -> gateway.nodes().lookup("loans").getFirst().nodes().size() == 2);
+
+        assertThat(ask(gateway, "GET /books")).isEqualTo("503");
+
+        // It does not wait for ever.
+        eventually(
+                () -> {
+                    cluster.ticker.advance(Duration.ofMillis(100));
+                    return gateway.isReady();
+                });
+    }
+
+    @Test
+    void aGrpcCallGoesOnlyToTheServiceThatItsPackageNames() {
+        cluster.node("books", "", "a", "gRPC /shop.v1.Orders/Send", "gRPC /shop.v1.Books/Find");
+        cluster.node("loans", "", "b", "gRPC /bank.v1.Orders/Send");
+        var gateway = cluster.gateway(NAMED);
+
+        assertThat(ask(gateway, "gRPC /shop.v1.Orders/Send")).isEqualTo("a");
+        assertThat(ask(gateway, "gRPC /bank.v1.Orders/Send")).isEqualTo("b");
+        assertThat(ask(gateway, "gRPC /loans.Orders/Send")).isEqualTo("b");
+        assertThat(ask(gateway, "gRPC /Books/Find")).isEqualTo("a");
+        assertThat(ask(gateway, "gRPC /Orders/Send")).isEqualTo("unknown");
+        assertThat(ask(gateway, "gRPC /archive.Books/Find")).isEqualTo("unknown");
+    }
+
+    /** Another program may have its address by now, and a prefix would publish all of that. */
+    @Test
+    void aPrefixDoesNotLeadToANodeThatTheRegistryHasDropped() {
+        var last = cluster.register("pay", "", new Node("p", address("p"), Map.of()));
+        var withoutStatus =
+                (Registry)
+                        Proxy.newProxyInstance(
+                                Registry.class.getClassLoader(),
+                                new Class<?>[] {Registry.class},
+                                (_, method, arguments) ->
+                                        method.getName().equals("status")
+                                                ? Optional.empty()
+                                                : method.invoke(cluster.registry, arguments));
+        var gateway =
+                cluster.startGateway(withoutStatus, Map.of("GDD_GATEWAY_PREFIXES", "/pay=pay"));
+        await(gateway, "GET /pay/cards", "p");
+
+        cluster.registry.deregister(last);
+
+        await(gateway, "GET /pay/cards", "503");
     }
 
     @Test

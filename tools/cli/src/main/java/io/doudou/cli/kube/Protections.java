@@ -30,6 +30,7 @@ final class Protections {
 
     private static final List<String> SINGLE =
             List.of(
+                    "GDD_GATEWAY_SERVICES",
                     "GDD_LOGIN_AUDIENCE",
                     "GDD_LOGIN_TENANTS",
                     "GDD_RATE_ADDRESS",

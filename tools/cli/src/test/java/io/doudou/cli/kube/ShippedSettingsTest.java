@@ -101,6 +101,7 @@ class ShippedSettingsTest {
                 "GDD_LOGIN_DEFAULT=nobody",
                 "GDD_LOGIN_TENANTS=ours",
                 "GDD_KAFKA_TLS=true",
+                "GDD_GATEWAY_SERVICES=catalog",
                 "GDD_RATE_CALLER=5/s"
             })
     void aProtectionThatAnExistingFileLacksStopsThePush(String line) throws IOException {
