@@ -13,17 +13,20 @@ import io.doudou.testkit.ServerProcess;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** An idempotent call survives when the process that has it is killed. */
 @Tag("system")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KilledPartsTest {
 
     private static final String EMMA = "{\"id\":7,\"title\":\"Emma\"}";

@@ -23,6 +23,7 @@ import library.members.service.Members;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
@@ -37,9 +38,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** A reader borrows and returns books while every service and both gateways are replaced. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class RollingRestartTest {
 
     /** Uses the page's own function for calls, and nothing is tried twice. */
@@ -111,7 +114,7 @@ class RollingRestartTest {
                 awaitRounds(browser);
             }
             for (var port : ports) {
-                replaceGateway(port);
+                replaceGateway(port, browser);
                 awaitRounds(browser);
             }
 
@@ -164,16 +167,20 @@ class RollingRestartTest {
     }
 
     /** The balancer stops choosing a gateway as its readiness probe would tell it to. */
-    private void replaceGateway(int port) throws Exception {
+    private void replaceGateway(int port, Browser browser) throws Exception {
         var old = gateways.remove(port);
         balancer.takeOut(port);
+        // In place of a stop delay: no request that was meant for it is still on its way.
+        awaitRounds(browser);
         stop(old);
         startGateway(port);
         balancer.putBack(port);
     }
 
     private Application start(Part part) {
-        var node = CardLogin.add(join(Map.of("GDD_BROKER", "http", "GDD_MANAGE_ENABLE", "true")));
+        var settings =
+                Map.of("GDD_BROKER", "http", "GDD_MANAGE_ENABLE", "true", "GDD_STOP_DELAY", "3s");
+        var node = CardLogin.add(join(settings));
         node.filter(
                 (request, next) -> {
                     request.headers()
@@ -205,8 +212,10 @@ class RollingRestartTest {
         all.put("GDD_MEM_PORT", "" + gossipPort);
         all.put("GDD_MEM_NAME", "node-" + gossipPort);
         all.put("GDD_MEM_SEED", String.join(",", seeds.values()));
-        all.put("GDD_STOP_DELAY", "1s");
-        // A busy machine must make no node suspect and no service overloaded.
+        // A busy machine must make no node suspect, no service overloaded and no wait too long.
+        for (var wait : List.of("MEM_JOIN", "CLIENT_CONNECT", "DB_CONNECTION", "HTTP_FIRST_BYTE")) {
+            all.put("GDD_" + wait + "_TIMEOUT", "1m");
+        }
         all.put("GDD_MEM_PROFILE", "wan");
         all.put("GDD_HTTP_LOAD_SHEDDING", "false");
         var member = Application.onFreePort(Settings.load(new String[0], all, Path.of("none")));

@@ -9,6 +9,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -20,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** {@code doudou gateway}, and the project of {@code doudou svc init --gateway}. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class GatewayCommandTest {
 
     @TempDir private Path folder;

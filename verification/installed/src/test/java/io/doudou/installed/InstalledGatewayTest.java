@@ -7,6 +7,7 @@ import io.doudou.testkit.ServerProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
@@ -14,9 +15,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 
 /** The release has all that a gateway needs. */
 @Tag("system")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class InstalledGatewayTest {
 
     @Test
