@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.app.Application;
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Fault;
+import io.doudou.http.Response;
 import io.doudou.mcp.Agent;
 import io.doudou.mcp.MemoryWorkshop;
 import io.doudou.mcp.OfficialClient;
@@ -124,10 +125,22 @@ class PublicToolsTest {
             var keeper =
                     anonymous.with(
                             "Authorization", "Bearer " + issuer.token("bob", AUDIENCE, "keeper"));
-            service("shop", login);
+            cluster.join(login)
+                    .filter(
+                            (request, next) ->
+                                    switch (request.path()) {
+                                        case "/parts/204" -> Response.noContent();
+                                        case "/parts/401" ->
+                                                throw new Fault(401, "login.missing", "Refused.");
+                                        default -> next.handle(request);
+                                    })
+                    .serve(MemoryWorkshop.routes().named("shop"))
+                    .start();
             await(keeper, "shop_removePart");
 
             assertThat(keeper.text("shop_removePart", "{'id':1}")).isEqualTo("Done.");
+            assertThat(keeper.error("shop_removePart", "{'id':401}")).contains("login.missing");
+            assertThat(ann.error("shop_getPart", "{'id':204}")).startsWith("The tool has run");
             assertThat(ann.names()).contains("shop_whoami").doesNotContain("shop_removePart");
             assertThat(ann.text("shop_whoami", "{}")).startsWith("ann ");
             assertThat(ann.attempt("shop_removePart", "{'id':1}").statusCode()).isEqualTo(403);

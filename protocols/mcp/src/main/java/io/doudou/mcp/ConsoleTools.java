@@ -145,6 +145,7 @@ final class ConsoleTools {
                         .put("method", "GET")
                         .put("path", API + page)
                         .put("places", places)
+                        .put("ownLogin", true)
                         .put("result", "file");
         return new OfferedTool(
                 new ToolEntry(entry.put("definition", definition)), _ -> true, route);

@@ -26,7 +26,7 @@ final class ContentBlocks {
         return result(List.of(text(text)));
     }
 
-    static Json errorResult(String text) {
+    static Json.Members errorResult(String text) {
         return textResult(text).put("isError", true);
     }
 

@@ -14,6 +14,7 @@ import io.doudou.http.HttpOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
+import io.doudou.http.dispatch.AdmittedCaller;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.filter.Deadline;
@@ -191,11 +192,11 @@ public final class McpServer implements Protocol.Server {
     private Reply run(ValidCall call, Request request, Head head) throws Exception {
         running.put(head, call.message().withoutParams());
         try {
-            return replies.of(
-                    call.tool().entry(),
-                    call.message(),
-                    request,
-                    call.tool().route().handle(call.request()));
+            var tool = call.tool();
+            var caller = new AdmittedCaller();
+            var response = caller.during(() -> tool.route().handle(call.request()));
+            boolean isAdmitted = tool.isFor().test(caller.get()) && !tool.entry().hasOwnLogin();
+            return replies.of(tool.entry(), call.message(), request, response, isAdmitted);
         } catch (Fault fault) {
             return replies.whole(call.message().response(ToolResults.failure(fault)), request);
         }

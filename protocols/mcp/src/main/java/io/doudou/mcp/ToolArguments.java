@@ -3,13 +3,14 @@ package io.doudou.mcp;
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Problems;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Refuses the arguments that a route would tolerate, but read differently than the model meant:
- * unknown names, wrong types, a null or an empty string in place of a value, rounded numbers. The
- * route itself checks the constraints. Not thread-safe.
+ * unknown names, wrong types, a null, an empty string or an empty list in place of a value, rounded
+ * numbers, broken Unicode. The route itself checks the constraints. Not thread-safe.
  */
 final class ToolArguments {
 
@@ -28,7 +29,7 @@ final class ToolArguments {
         var check = new ToolArguments();
         var schema = Schema.of(tool.definition().at("inputSchema"), given);
         var arguments = check.object("", schema, withoutNulls(schema, given));
-        arguments.members().forEach((name, value) -> check.checkNotEmpty(tool, name, value));
+        arguments.members().forEach((name, value) -> check.checkNotEmpty(tool, schema, name, value));
         check.problems.throwIfAny();
         return arguments;
     }
@@ -49,10 +50,18 @@ final class ToolArguments {
         return arguments;
     }
 
-    private void checkNotEmpty(ToolEntry tool, String name, Json value) {
-        if (!tool.place(name).equals("body")
-                && !tool.takesEmptyText(name)
-                && values(value).contains(new Json.Text(""))) {
+    /** Outside of a JSON body, routes take an empty string or list for an absent one. */
+    private void checkNotEmpty(ToolEntry tool, Schema schema, String name, Json value) {
+        if (tool.place(name).equals("body")) {
+            return;
+        }
+        boolean isEmptyText =
+                !tool.takesEmptyText(name) && values(value).contains(new Json.Text(""));
+        boolean isEmptyList =
+                value instanceof Json.Elements
+                        && value.elements().isEmpty()
+                        && schema.member(name, value).keywords().has("minItems");
+        if (isEmptyText || isEmptyList) {
             refuse(name, "must not be empty");
         }
     }
@@ -71,10 +80,8 @@ final class ToolArguments {
         return switch (value) {
             case Json.Members _ -> object(name + ".", schema, value);
             case Json.Elements _ -> array(name, schema, value.elements());
-            case Json.Literal _, Json.Text _ ->
-                    LargeNumbers.areAllowed(schema) && !value.isNull()
-                            ? number(name, value)
-                            : value;
+            case Json.Literal _ -> value.isNumber() ? number(name, schema, value) : value;
+            case Json.Text _ -> text(name, schema, value);
         };
     }
 
@@ -82,7 +89,9 @@ final class ToolArguments {
         var checked = Json.object();
         for (var member : value.members().entrySet()) {
             var name = member.getKey();
-            if (schema.hasMember(name)) {
+            if (!isWellFormed(name)) {
+                refuse(prefix + name, "must be named by a valid Unicode string");
+            } else if (schema.hasMember(name)) {
                 checked.put(
                         name,
                         value(
@@ -108,17 +117,43 @@ final class ToolArguments {
         return new Json.Elements(checked);
     }
 
-    private Json number(String name, Json value) {
-        if (value instanceof Json.Text) {
-            return LargeNumbers.isNumber(value.text())
-                    ? new Json.Literal(value.text())
-                    : refuse(name, "must be a number");
+    private Json text(String name, Schema schema, Json value) {
+        if (!LargeNumbers.areAllowed(schema)) {
+            return isWellFormed(value.text())
+                    ? value
+                    : refuse(name, "must be a valid Unicode string");
         }
-        return LargeNumbers.isLarge(value.text())
+        return LargeNumbers.isNumber(value.text())
+                ? wholeIfRequired(name, schema, new Json.Literal(value.text()))
+                : refuse(name, "must be a number");
+    }
+
+    /** UTF-8 has no bytes for half of a surrogate pair, and Java would send a question mark. */
+    private static boolean isWellFormed(String text) {
+        return text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE);
+    }
+
+    private Json number(String name, Schema schema, Json value) {
+        return LargeNumbers.areAllowed(schema) && LargeNumbers.isLarge(value.text())
                 ? refuse(
                         name,
                         "has so many digits that it may have been rounded; send it as a string")
-                : value;
+                : wholeIfRequired(name, schema, value);
+    }
+
+    /** For JSON Schema, 5.0 is an integer. A tolerant route would truncate 5.5. */
+    private Json wholeIfRequired(String name, Schema schema, Json value) {
+        if (!schema.types().contains("integer")) {
+            return value;
+        }
+        if (!LargeNumbers.isNumber(value.text())) {
+            return refuse(name, "has too many digits");
+        }
+        var number = new BigDecimal(value.text()).stripTrailingZeros();
+        if (number.scale() > 0) {
+            return refuse(name, "must be a whole number");
+        }
+        return LargeNumbers.isLarge(value.text()) ? value : new Json.Literal(number.toPlainString());
     }
 
     private Json refuse(String name, String rule) {

@@ -47,6 +47,11 @@ public record ToolEntry(Json json) {
         return json.at("result").text();
     }
 
+    /** Whether its route checks a login that the list of tools does not reflect. */
+    boolean hasOwnLogin() {
+        return json.at("ownLogin").isTrue();
+    }
+
     boolean isStream() {
         return result().equals("stream");
     }

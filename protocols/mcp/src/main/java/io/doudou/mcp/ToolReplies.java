@@ -25,7 +25,13 @@ record ToolReplies(ProtectedResource resource, int bytesMax) {
     private static final Pattern PASSED =
             Pattern.compile("access-control-.*|(x-)?ratelimit.*|set-cookie|vary|x-request-id");
 
-    Reply of(ToolEntry tool, RpcRequest call, Request sent, Response response) throws IOException {
+    /**
+     * The reply to a call.
+     *
+     * @param isAdmitted whether the caller has passed the access check. The method may then have
+     *     run, so the client must get no 401 or 403, after which it would repeat the call
+     */
+    Reply of(ToolEntry tool, RpcRequest call, Request sent, Response response, boolean isAdmitted) throws IOException {
         if (tool.isStream()
                 && response.status() < 300
                 && response.body() instanceof Body.Stream stream) {
@@ -43,7 +49,7 @@ record ToolReplies(ProtectedResource resource, int bytesMax) {
         if (response.body() instanceof Body.Stream && content.length > bytesMax) {
             return result(call, ToolResults.tooLarge(bytesMax), response);
         }
-        return needsOtherLogin(response, content)
+        return !isAdmitted && needsOtherLogin(response, content)
                 ? whole(response.with(new Body.Bytes(content)), sent)
                 : result(call, ToolResults.of(tool, response, content), response);
     }
@@ -57,9 +63,7 @@ record ToolReplies(ProtectedResource resource, int bytesMax) {
         return new Reply.Streaming(200, headers, values);
     }
 
-    /**
-     * The client can mend these refusals; a 403 that the method itself has thrown is for the model.
-     */
+    /** Whether the client can mend a refusal by logging in again. */
     private static boolean needsOtherLogin(Response response, byte[] content) {
         return response.status() == 401
                 || (response.status() == 403

@@ -69,7 +69,10 @@ final class ToolResults {
             case "content" ->
                     ContentBlocks.result(
                             ToolArguments.values(value).stream().map(ToolResults::block).toList());
-            case "object" -> structured(tool, value);
+            case "object" ->
+                    value.isNull()
+                            ? ContentBlocks.errorResult("The tool has run, but has no result.")
+                            : structured(tool, value);
             default -> structured(tool, Json.object().put("result", value));
         };
     }

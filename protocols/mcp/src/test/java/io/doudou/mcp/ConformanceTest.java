@@ -49,6 +49,7 @@ class ConformanceTest {
                 Agent.application()
                         .serve(SamplesRoutes.of(new Samples.Fixed()))
                         .serve(MemoryWorkshop.routes())
+                        .serve(LedgerRoutes.of(new Ledger.Fixed()))
                         .start();
     }
 
@@ -104,6 +105,19 @@ class ConformanceTest {
                         Agent.json(part),
                         Agent.json("{'result':" + figures + "}"),
                         Agent.json(tree));
+    }
+
+    @Test
+    void theOfficialClientAcceptsAResultThatBreaksConstraints() throws Exception {
+        var seen = OfficialClient.run(Agent.of(application), "{'postEntry':{}}", folder);
+
+        assertThat(seen.at("results").elements().getFirst().at("structuredContent"))
+                .isEqualTo(
+                        Agent.json(
+                                """
+                                {'number':'9223372036854775807','amount':19.99,'author':'unknown',
+                                 'until':'+999999999-12-31','payment':{'type':'Card'}}
+                                """));
     }
 
     /** Runs all scenarios in one process; returns the checks by the name of their folder. */

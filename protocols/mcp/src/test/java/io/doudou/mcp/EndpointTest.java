@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
 import io.doudou.codec.tree.Json;
+import io.doudou.fault.Fault;
 import io.doudou.http.FieldList;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Response;
@@ -117,6 +118,43 @@ class EndpointTest {
             assertThat(response.statusCode()).isEqualTo(403);
             assertThat(response.headers().firstValue("WWW-Authenticate").orElse(""))
                     .contains("insufficient_scope");
+        }
+    }
+
+    /** After a 401 or 403, clients log in again and repeat the call. */
+    @ParameterizedTest
+    @CsvSource({"401, login.missing", "403, access.denied"})
+    void aRefusalAfterTheCallerWasAdmittedIsAResult(int status, String code) {
+        try (var failing =
+                Agent.application(
+                        "GDD_LOGIN_ISSUER=" + issuer.url(), "GDD_LOGIN_AUDIENCE=" + URL)) {
+            failing.filter(
+                    (request, next) -> {
+                        next.handle(request);
+                        throw new Fault(status, code, "The next service has refused.");
+                    });
+            var agent =
+                    new Agent(
+                            Agent.of(failing.serve(MemoryWorkshop.routes()).start()).url(),
+                            ann.headers());
+
+            assertThat(agent.error("note", "{'text':'hi'}")).contains(status + " " + code);
+        }
+    }
+
+    @Test
+    void theDefaultRuleHidesToolsWithoutAnAnnotation() {
+        try (var closed =
+                Agent.application(
+                        "GDD_LOGIN_ISSUER=" + issuer.url(),
+                        "GDD_LOGIN_AUDIENCE=" + URL,
+                        "GDD_LOGIN_DEFAULT=nobody")) {
+            var keeper =
+                    Agent.of(closed.serve(MemoryWorkshop.routes()).start())
+                            .with("Authorization", "Bearer " + issuer.token("bob", URL, "keeper"));
+
+            assertThat(keeper.names()).containsExactly("removePart");
+            assertThat(keeper.attempt("whoami", "{}").statusCode()).isEqualTo(403);
         }
     }
 

@@ -23,6 +23,7 @@ class ToolCallsTest {
         application =
                 Agent.application("GDD_HTTP_BODY_BYTES_MAX=4096")
                         .serve(MemoryWorkshop.routes())
+                        .serve(LedgerRoutes.of(new Ledger.Fixed()))
                         .start();
         agent = Agent.of(application);
     }
@@ -142,6 +143,22 @@ class ToolCallsTest {
     }
 
     @Test
+    void aWholeNumberMayBeWrittenAsAFraction() {
+        assertThat(agent.text("search", "{'max':5.0}")).contains("5 null");
+        assertThat(agent.text("getPart", "{'id':1e2}")).contains(":100,");
+    }
+
+    @Test
+    void onlyArgumentsHaveConstraints() {
+        var tool = tool("postEntry");
+        var limits = new String[] {"\"maximum\"", "\"multipleOf\"", "\"format\""};
+
+        assertThat(tool.at("inputSchema").compact()).contains(limits);
+        assertThat(tool.at("outputSchema").compact()).doesNotContain(limits);
+        assertThat(agent.text("postEntry", "{}")).contains("\"9223372036854775807\"");
+    }
+
+    @Test
     void sealedAndRecursiveTypesArriveWhole() {
         var figures = "[{'type':'Circle','radius':1},{'type':'Square','side':2}]";
         var tree = "{'name':'a','children':[{'name':'b','children':[]}]}";
@@ -172,6 +189,10 @@ class ToolCallsTest {
                     search      | {'max':null}                        | max must not be null
                     search      | {'owner':''}                        | owner must not be empty
                     search      | {'words':['a',null]}                | words[1] must not be null
+                    search      | {'max':1.5}                         | max must be a whole number
+                    getPart     | {'id':'1.5'}                        | id must be a whole number
+                    shelf       | {'name':'\\ud800'}                  | name must be a valid Unicode string
+                    removeEntries | {'tags':[]}                       | tags must not be empty
                     shelf       | {'name':''}                         | name must not be empty
                     shelf       | {'name':true}                       | name must have the type string
                     editPart    | {'id':1,'edit':{'nmae':'x'}}        | edit.nmae is not known

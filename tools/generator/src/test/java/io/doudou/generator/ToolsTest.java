@@ -30,10 +30,13 @@ class ToolsTest {
                                 /** Doc. */ @Tool void postRaw(@Content("image/png") byte[] image);
                                 /** Doc. */ @Tool void postAll(io.doudou.stream.Source<String> lines);
                                 /** Doc. */ @Tool void getSome(@Separator(",") java.util.List<String> tags);
+                                record Page(@Default("20") int size, java.util.Optional<String> sort) {}
+                                /** Doc. */ @Tool void getPage(java.util.Optional<Page> page);
+                                /** Doc. */ @Tool void getFirst(Page page);
                                 """)
                         .errors();
 
-        assertThat(errors).hasSize(7);
+        assertThat(errors).hasSize(8);
         assertThat(String.join("\n", errors))
                 .contains(
                         "needs a doc comment",
@@ -42,6 +45,7 @@ class ToolsTest {
                         "cannot take files",
                         "cannot take a raw body",
                         "cannot take a Source",
+                        "size would be ignored",
                         "cannot have @DeepObject or @Separator");
     }
 

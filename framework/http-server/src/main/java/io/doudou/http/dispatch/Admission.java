@@ -189,6 +189,7 @@ public final class Admission {
         } catch (Fault refusal) {
             return redirectToLogin(refusal, request);
         }
+        AdmittedCaller.record(caller, request);
         return scope.with(caller).call(() -> handle(route, request, next, caller.expiry()));
     }
 

@@ -14,6 +14,9 @@ import java.util.TreeMap;
  * Converts a schema of OpenAPI 3.1 to a self-contained one of JSON Schema 2020-12. A type that is
  * used once is written in its place, because models follow references badly; the others are in
  * {@code $defs}.
+ *
+ * <p>The schema of a result has no constraints. The server does not check them, but clients do: they
+ * would report a failure for a call that has had its effect.
  */
 final class ToolSchema {
 
@@ -22,27 +25,32 @@ final class ToolSchema {
     private static final List<String> OMITTED =
             List.of("$ref", "title", "xml", "discriminator", "readOnly", "writeOnly");
 
+    private static final List<String> CONSTRAINTS =
+            List.of(
+                    "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf",
+                    "minLength", "maxLength", "pattern", "format", "minItems", "maxItems",
+                    "uniqueItems", "minProperties", "maxProperties");
+
     /** The largest whole number that JavaScript tells from its neighbours. */
     private static final BigDecimal SAFE_MAX = BigDecimal.valueOf((1L << 53) - 1);
 
     private final Json components;
 
-    /** The keyword of properties that do not exist in this direction. */
-    private final String absent;
+    private final boolean isOutput;
 
     private final Map<String, Integer> uses = new TreeMap<>();
 
-    private ToolSchema(Json components, String absent) {
+    private ToolSchema(Json components, boolean isOutput) {
         this.components = components;
-        this.absent = absent;
+        this.isOutput = isOutput;
     }
 
     static Json ofInput(Json schema, Json components) {
-        return new ToolSchema(components, "readOnly").document(schema);
+        return new ToolSchema(components, false).document(schema);
     }
 
     static Json ofOutput(Json schema, Json components) {
-        return new ToolSchema(components, "writeOnly").document(schema);
+        return new ToolSchema(components, true).document(schema);
     }
 
     private Json document(Json schema) {
@@ -79,6 +87,7 @@ final class ToolSchema {
 
     private Map<String, Json> properties(Json schema) {
         var properties = new LinkedHashMap<>(schema.at("properties").members());
+        var absent = isOutput ? "writeOnly" : "readOnly";
         properties.values().removeIf(property -> property.at(absent).isTrue());
         return properties;
     }
@@ -98,10 +107,20 @@ final class ToolSchema {
             }
         }
         for (var name : BRANCHES) {
-            result.putIfNotEmpty(
-                    name, schema.at(name).elements().stream().map(this::converted).toList());
+            var branches = schema.at(name).elements().stream().map(this::converted);
+            result.remove(name).putIfNotEmpty(name, branches.filter(each -> !each.isEmpty()).toList());
+        }
+        if (isOutput) {
+            removeConstraints(result);
         }
         return mayExceedDouble(schema) ? orText(result) : result;
+    }
+
+    private static void removeConstraints(Json.Members schema) {
+        CONSTRAINTS.forEach(schema::remove);
+        if (types(schema).contains("boolean")) {
+            schema.remove("enum");
+        }
     }
 
     private Json.Members withReference(String name, Json.Members siblings) {
@@ -126,7 +145,7 @@ final class ToolSchema {
     }
 
     /** Whether it is a {@code long} without narrow limits, a big integer or a decimal. */
-    private static boolean mayExceedDouble(Json schema) {
+    private boolean mayExceedDouble(Json schema) {
         var types = types(schema);
         var format = schema.at("format").text();
         if (types.contains("number")) {
@@ -134,7 +153,7 @@ final class ToolSchema {
         }
         return types.contains("integer")
                 && !format.equals("int32")
-                && !(isSafe(schema.at("minimum")) && isSafe(schema.at("maximum")));
+                && (isOutput || !isSafe(schema.at("minimum")) || !isSafe(schema.at("maximum")));
     }
 
     private static List<String> types(Json schema) {

@@ -2,6 +2,7 @@ package io.doudou.generator.write;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.generator.model.BodyKind;
+import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
@@ -11,6 +12,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,10 +44,24 @@ public final class ToolsWriter {
     private final Service service;
     private final SchemaWriter schemas = new SchemaWriter(OpenApiDialect.V3_1);
     private final Json.Members components = Json.object();
+    private final Json.Members ofResults = Json.object();
 
     private ToolsWriter(Service service) {
         this.service = service;
         service.declarations().forEach(each -> schemas.putComponents(components, each, service));
+        ofResults.putAll(components);
+        for (var each : service.declarations()) {
+            if (each instanceof Declaration.ChoiceType choice && !choice.unknown().isEmpty()) {
+                ofResults.put(choice.name(), orAnyObject(components.at(choice.name())));
+            }
+        }
+    }
+
+    /** A result may be the record with {@code @IfUnknown}, which an argument may not. */
+    private static Json orAnyObject(Json choice) {
+        var branches = new ArrayList<>(choice.at(choice.has("oneOf") ? "oneOf" : "anyOf").elements());
+        branches.add(Json.object().put("type", "object"));
+        return choice.copy().remove("oneOf").put("anyOf", branches);
     }
 
     public static boolean hasTools(Service service) {
@@ -136,7 +152,7 @@ public final class ToolsWriter {
                 .ifPresent(
                         schema ->
                                 definition.put(
-                                        "outputSchema", ToolSchema.ofOutput(schema, components)));
+                                        "outputSchema", ToolSchema.ofOutput(schema, ofResults)));
         return definition.put("annotations", hints(method));
     }
 
@@ -157,10 +173,20 @@ public final class ToolsWriter {
         var properties = Json.object();
         for (var leaf : arguments(method).toList()) {
             var schema = schemas.ofParameter(leaf.use(), leaf.doc());
+            if (readsEmptyAsAbsent(leaf) && !schema.has("minItems")) {
+                schema.put("minItems", 1);
+            }
             properties.put(leaf.wireName(), schemas.hinted(schema, leaf.use(), leaf.hints()));
         }
         var required = method.parameters().stream().flatMap(ToolsWriter::required).toList();
         return object(properties, required).put("additionalProperties", false);
+    }
+
+    /** A query or a form cannot tell an empty list from an absent one. */
+    private static boolean readsEmptyAsAbsent(Parameter leaf) {
+        return leaf.place() != Place.BODY
+                && leaf.use().nullable()
+                && leaf.use().value().element().isPresent();
     }
 
     /** A component is required only if its record is always present. */
