@@ -16,6 +16,7 @@ import io.doudou.testkit.TokenIssuer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The gateway offers the public tools of services, which have no endpoint for tools themselves. */
+@Timeout(900)
 class PublicToolsTest {
 
     private static final String AUDIENCE = "https://shop.example/mcp";

@@ -29,7 +29,9 @@ final class ToolArguments {
         var check = new ToolArguments();
         var schema = Schema.of(tool.definition().at("inputSchema"), given);
         var arguments = check.object("", schema, withoutNulls(schema, given));
-        arguments.members().forEach((name, value) -> check.checkNotEmpty(tool, schema, name, value));
+        arguments
+                .members()
+                .forEach((name, value) -> check.checkNotEmpty(tool, schema, name, value));
         check.problems.throwIfAny();
         return arguments;
     }
@@ -153,7 +155,9 @@ final class ToolArguments {
         if (number.scale() > 0) {
             return refuse(name, "must be a whole number");
         }
-        return LargeNumbers.isLarge(value.text()) ? value : new Json.Literal(number.toPlainString());
+        return LargeNumbers.isLarge(value.text())
+                ? value
+                : new Json.Literal(number.toPlainString());
     }
 
     private Json refuse(String name, String rule) {

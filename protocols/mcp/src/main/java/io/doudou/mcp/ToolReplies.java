@@ -31,7 +31,8 @@ record ToolReplies(ProtectedResource resource, int bytesMax) {
      * @param isAdmitted whether the caller has passed the access check. The method may then have
      *     run, so the client must get no 401 or 403, after which it would repeat the call
      */
-    Reply of(ToolEntry tool, RpcRequest call, Request sent, Response response, boolean isAdmitted) throws IOException {
+    Reply of(ToolEntry tool, RpcRequest call, Request sent, Response response, boolean isAdmitted)
+            throws IOException {
         if (tool.isStream()
                 && response.status() < 300
                 && response.body() instanceof Body.Stream stream) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 
 /** The official conformance suite and an official client accept the endpoint. */
 @Tag("system")
+@Timeout(900)
 class ConformanceTest {
 
     private static final RequiredTool SUITE = RequiredTool.conda("mcp-conformance");
@@ -38,6 +40,13 @@ class ConformanceTest {
                     "tools-call-mixed-content",
                     "tools-call-error",
                     "tools-call-with-progress");
+
+    /** The scenarios that need a feature other than tools, as the manual lists them. */
+    private static final String EXCLUDED =
+            "(completion|elicitation|input-required-result|logging|prompts|resources|tasks)-.*"
+                    + "|tools-call-(with-logging|sampling|elicitation)|sep-2164-resource-not-found"
+                    + "|server-sse-polling|server-session-lifecycle"
+                    + "|json-schema-2020-12|http-custom-header-server-validation";
 
     private static Application application;
 
@@ -154,7 +163,11 @@ class ConformanceTest {
     /** The messages of the checks that have failed or warned, by their ids. */
     private static Map<String, String> problems(Map<String, List<Json>> checks, String... more) {
         var problems = new TreeMap<String, String>();
-        for (var scenario : Stream.concat(IN_BOTH.stream(), Stream.of(more)).toList()) {
+        var scenarios = Stream.concat(IN_BOTH.stream(), Stream.of(more)).toList();
+        assertThat(checks.keySet())
+                .filteredOn(scenario -> !scenario.matches(EXCLUDED))
+                .containsExactlyInAnyOrderElementsOf(scenarios);
+        for (var scenario : scenarios) {
             assertThat(checks.get(scenario)).as(scenario).isNotEmpty();
             for (var check : checks.get(scenario)) {
                 if (check.at("status").text().matches("FAILURE|WARNING")) {

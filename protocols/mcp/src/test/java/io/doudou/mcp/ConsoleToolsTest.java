@@ -14,12 +14,14 @@ import io.doudou.testkit.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A coding agent finds out why a request failed. */
+@Timeout(300)
 class ConsoleToolsTest {
 
     private static final String MANAGED = "GDD_MANAGE_ENABLE=true";

@@ -19,6 +19,7 @@ import io.doudou.testkit.TokenIssuer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Who may use the endpoint, and which messages it refuses. */
+@Timeout(300)
 class EndpointTest {
 
     private static final String URL = "https://tools.example/mcp";

@@ -9,10 +9,12 @@ import io.doudou.testkit.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a model sees of methods, and what methods get from a model. */
+@Timeout(300)
 class ToolCallsTest {
 
     private static Application application;

@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * used once is written in its place, because models follow references badly; the others are in
  * {@code $defs}.
  *
- * <p>The schema of a result has no constraints. The server does not check them, but clients do: they
- * would report a failure for a call that has had its effect.
+ * <p>The schema of a result has no constraints. The server does not check them, but clients do:
+ * they would report a failure for a call that has had its effect.
  */
 final class ToolSchema {
 
@@ -27,9 +27,20 @@ final class ToolSchema {
 
     private static final List<String> CONSTRAINTS =
             List.of(
-                    "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf",
-                    "minLength", "maxLength", "pattern", "format", "minItems", "maxItems",
-                    "uniqueItems", "minProperties", "maxProperties");
+                    "minimum",
+                    "maximum",
+                    "exclusiveMinimum",
+                    "exclusiveMaximum",
+                    "multipleOf",
+                    "minLength",
+                    "maxLength",
+                    "pattern",
+                    "format",
+                    "minItems",
+                    "maxItems",
+                    "uniqueItems",
+                    "minProperties",
+                    "maxProperties");
 
     /** The largest whole number that JavaScript tells from its neighbours. */
     private static final BigDecimal SAFE_MAX = BigDecimal.valueOf((1L << 53) - 1);
@@ -108,7 +119,8 @@ final class ToolSchema {
         }
         for (var name : BRANCHES) {
             var branches = schema.at(name).elements().stream().map(this::converted);
-            result.remove(name).putIfNotEmpty(name, branches.filter(each -> !each.isEmpty()).toList());
+            result.remove(name)
+                    .putIfNotEmpty(name, branches.filter(each -> !each.isEmpty()).toList());
         }
         if (isOutput) {
             removeConstraints(result);

@@ -59,7 +59,8 @@ public final class ToolsWriter {
 
     /** A result may be the record with {@code @IfUnknown}, which an argument may not. */
     private static Json orAnyObject(Json choice) {
-        var branches = new ArrayList<>(choice.at(choice.has("oneOf") ? "oneOf" : "anyOf").elements());
+        var branches =
+                new ArrayList<>(choice.at(choice.has("oneOf") ? "oneOf" : "anyOf").elements());
         branches.add(Json.object().put("type", "object"));
         return choice.copy().remove("oneOf").put("anyOf", branches);
     }
