@@ -4,6 +4,8 @@ import io.doudou.call.Caller;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -16,7 +18,7 @@ public final class AdmittedCaller {
 
     private static final ScopedValue<AdmittedCaller> CURRENT = ScopedValue.newInstance();
 
-    private final AtomicReference<Caller> caller = new AtomicReference<>();
+    private final AtomicReference<@Nullable Caller> caller = new AtomicReference<>();
 
     /** Runs code that sends a request of {@link Request.Protocol#OTHER} through the filters. */
     public Response during(Callable<Response> handling) throws Exception {
