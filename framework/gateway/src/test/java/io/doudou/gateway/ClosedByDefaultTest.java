@@ -17,6 +17,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
+import io.doudou.http.server.RawClient;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,6 +165,24 @@ class ClosedByDefaultTest {
             assertThatThrownBy(() -> socket(http, gateway, "/secretchat"))
                     .hasCauseInstanceOf(WebSocketHandshakeException.class);
             http.shutdownNow();
+        }
+    }
+
+    @Test
+    void gatewayAndNodeReadRepeatedUpgradeHeadersAlike() throws Exception {
+        for (var server : List.of(node, gateway)) {
+            try (var client = new RawClient(URI.create(server.address()).getPort())) {
+                var response =
+                        client.get(
+                                "/chat",
+                                "Connection: keep-alive",
+                                "Connection: Upgrade",
+                                "Upgrade: other",
+                                "Upgrade: WebSocket",
+                                "Sec-WebSocket-Version: 13",
+                                "Sec-WebSocket-Key: " + "A".repeat(22) + "==");
+                assertThat(response.status()).isEqualTo(101);
+            }
         }
     }
 

@@ -93,9 +93,9 @@ class ForwardedRetriesTest {
     void aPostThatMeetsTheEndOfAnIdleConnectionIsSentAgain() throws Exception {
         var unread =
                 "HTTP/1.1 408 X\r\n"
-                    + "Retry-After: 0\r\n"
-                    + "Content-Length: 0\r\n"
-                    + "Connection: close\r\n\r\n";
+                        + "Retry-After: 0\r\n"
+                        + "Content-Length: 0\r\n"
+                        + "Connection: close\r\n\r\n";
 
         assertThat(failingOnce(unread).post("/", "text/plain", "pay").text()).isEqualTo("pay");
     }
