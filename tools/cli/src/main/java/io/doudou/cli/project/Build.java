@@ -140,6 +140,7 @@ public final class Build {
         invalidate(module);
         try {
             FileTree.write(module.startStamp(), new byte[0]);
+            CopiedResources.removeOutdated(module);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

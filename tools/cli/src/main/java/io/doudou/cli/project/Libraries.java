@@ -98,6 +98,15 @@ public record Libraries(List<Entry> entries) {
                                         .flatMap(released -> released.of(project, module)));
     }
 
+    /** The list that Maven has just written, whatever the times of the POMs say. */
+    static Optional<Libraries> listed(Module module) {
+        try {
+            return Optional.of(parse(Files.readAllLines(module.libraryList())));
+        } catch (IOException failed) {
+            return Optional.empty();
+        }
+    }
+
     private static Optional<Libraries> cached(Project project, Module module) {
         var list = module.libraryList();
         if (!Files.isRegularFile(list)) {

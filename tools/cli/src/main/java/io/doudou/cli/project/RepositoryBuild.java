@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,8 +36,11 @@ public final class RepositoryBuild {
     private final Map<Module, List<String>> errors = new HashMap<>();
     private final Set<Module> warm = new HashSet<>();
 
-    /** The modules that the last update compiled, whose sources may have times in the future. */
-    private final Set<Module> compiled = new HashSet<>();
+    /**
+     * The modules that the last update compiled or found current. Their times are not read again:
+     * sources may have times in the future, and editors write their own files beside them.
+     */
+    private final Set<Module> current = new HashSet<>();
 
     /**
      * @param reactor runs Maven for this repository
@@ -65,24 +69,48 @@ public final class RepositoryBuild {
         var needed = programs.stream().flatMap(it -> repository.needs(it).stream()).toList();
         var wanted = repository.whole().modules().stream().filter(needed::contains).toList();
         wanted.forEach(errors::remove);
-        compiled.clear();
+        current.clear();
+        wanted.stream().filter(this::isOlderThanParent).forEach(Build::invalidate);
         wanted.stream().filter(this::isOlderThanOtherProject).forEach(Build::invalidate);
         invalidateOtherDependents(wanted);
-        readLibraries(wanted);
+        readLibraries(wanted, module -> Libraries.known(repository.whole(), module));
         if (!libraries.keySet().containsAll(wanted)) {
             runMaven(wanted, wanted.stream().anyMatch(it -> !isPlain(it) && !isCurrent(it)));
         }
         for (var module : wanted) {
-            if (!isCurrent(module) && isPlain(module) && isReadyToCompile(module)) {
+            if (!isReadyToCompile(module)) {
+                continue;
+            }
+            if (isCurrent(module)) {
+                current.add(module);
+            } else if (isPlain(module)) {
                 compile(module);
             }
         }
         var rest = wanted.stream().filter(it -> !isCurrent(it) && errors(it).isEmpty()).toList();
-        // A plain module that is left was saved again meanwhile, and the next update compiles it.
-        if (!rest.stream().allMatch(this::isPlain)) {
+        if (!rest.isEmpty()) {
             beforeMaven.run();
             runMaven(rest, true);
         }
+    }
+
+    /** Makes the next update compile the modules of these files, even if their times are old. */
+    public synchronized void changed(Collection<Path> files) {
+        for (var module : repository.whole().modules()) {
+            var sources = module.folder().resolve("src/main");
+            if (files.stream().anyMatch(file -> file.startsWith(sources))) {
+                Build.invalidate(module);
+            }
+        }
+    }
+
+    /** A parent sets the versions of libraries and the options of the compiler. */
+    private boolean isOlderThanParent(Module module) {
+        var built = Build.modified(module.stamp());
+        return repository.lineage(module).stream()
+                .filter(parent -> !parent.equals(module))
+                .map(parent -> Build.modified(parent.folder().resolve("pom.xml")))
+                .anyMatch(modified -> modified.compareTo(built) > 0);
     }
 
     /** A build of the other project alone does not know that this module depends on it. */
@@ -100,10 +128,10 @@ public final class RepositoryBuild {
         dependents(outdated).filter(it -> !wanted.contains(it)).forEach(Build::invalidate);
     }
 
-    private void readLibraries(List<Module> modules) {
+    private void readLibraries(List<Module> modules, Function<Module, Optional<Libraries>> source) {
         for (var module : modules) {
             libraries.remove(module);
-            Libraries.known(repository.whole(), module)
+            source.apply(module)
                     .map(known -> known.withClassesOf(repository.needs(module)))
                     .ifPresent(known -> libraries.put(module, known));
         }
@@ -111,7 +139,7 @@ public final class RepositoryBuild {
 
     /** A module that only lists others has nothing to compile. */
     private boolean isCurrent(Module module) {
-        return compiled.contains(module)
+        return current.contains(module)
                 || Build.isCurrent(module)
                 || (!module.pom().modules().isEmpty() && !Files.exists(module.sources()));
     }
@@ -131,7 +159,7 @@ public final class RepositoryBuild {
             var outcome = new Build.Outcome(build(module).compile(module).messages());
             var messages = outcome.report(repository.whole(), terminal);
             if (messages.isEmpty()) {
-                compiled.add(module);
+                current.add(module);
             } else {
                 fail(List.of(module), messages);
             }
@@ -168,11 +196,11 @@ public final class RepositoryBuild {
         var title = compile ? building(outdated) : "Asking Maven for the libraries";
         var outcome = runMaven(title, modules, compile);
         if (compile) {
-            compiled.addAll(modules);
-            outcome.failed().forEach(compiled::remove);
+            current.addAll(modules);
+            outcome.failed().forEach(current::remove);
         }
         fail(outcome.failed(), outcome.errors());
-        readLibraries(modules);
+        readLibraries(modules, Libraries::listed);
     }
 
     private Reactor.Outcome runMaven(String title, List<Module> modules, boolean compile) {

@@ -31,12 +31,18 @@ final class Node {
     /** The node's number in its process. */
     int number;
 
+    /** Whether its requests wait for newer code. */
+    boolean isHeld;
+
     Node(String name, LocalService service) {
         this.name = name;
         this.service = service;
     }
 
     void send(LiveCommand command) {
+        if (!(command instanceof LiveCommand.Problem)) {
+            isHeld = command instanceof LiveCommand.Hold;
+        }
         process.ifPresent(it -> it.send(number, command));
     }
 

@@ -4,6 +4,7 @@ import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.NodesMain;
 import io.doudou.cli.run.Node.State;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +25,7 @@ final class Nodes implements AutoCloseable {
 
     private final Launcher launcher;
     private final MergedLog log;
+    private final Duration startTimeout;
     private final Consumer<Map<String, String>> onSettled;
 
     // Guarded by this object.
@@ -39,11 +42,13 @@ final class Nodes implements AutoCloseable {
     private record Started(Launcher.Layout layout, ServiceProcess process) {}
 
     /**
+     * @param startTimeout how long newer code waits for a start before the process is replaced
      * @param onSettled gets the status of each node, whenever none is starting
      */
-    Nodes(Launcher launcher, MergedLog log, Consumer<Map<String, String>> onSettled) {
+    Nodes(Launcher launcher, MergedLog log, Duration startTimeout, Consumer<Map<String, String>> onSettled) {
         this.launcher = launcher;
         this.log = log;
+        this.startTimeout = startTimeout;
         this.onSettled = onSettled;
     }
 
@@ -94,6 +99,7 @@ final class Nodes implements AutoCloseable {
             Map<String, LiveCommand.Load> built,
             Set<String> forced) {
         var reloading = reloading(built, forced);
+        awaitStarts(reloading);
         stop(outdated(layouts, reloading));
         synchronized (this) {
             isUpdating = false;
@@ -101,6 +107,9 @@ final class Nodes implements AutoCloseable {
             for (var node : nodes.values()) {
                 if (node.process.isPresent()
                         && (reloading.contains(node.service.name()) || node.state == State.DOWN)) {
+                    if (node.state == State.READY && !node.isHeld) {
+                        node.send(new LiveCommand.Hold()); // It was starting at the save.
+                    }
                     node.state = State.WAITING;
                 }
             }
@@ -123,6 +132,25 @@ final class Nodes implements AutoCloseable {
         return names;
     }
 
+    /** Lets the code of the last save finish its start, so that its process can be kept. */
+    private synchronized void awaitStarts(Set<String> reloading) {
+        long end = System.nanoTime() + startTimeout.toNanos();
+        try {
+            while (!starting(reloading).isEmpty() && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<Node> starting(Set<String> services) {
+        return nodes.values().stream()
+                .filter(node -> node.state == State.STARTING)
+                .filter(node -> services.contains(node.service.name()))
+                .toList();
+    }
+
     /**
      * Forgets the processes whose libraries, settings or nodes have changed, and returns them. That
      * includes one in which outdated code is still starting: nothing else stops that code from
@@ -130,11 +158,7 @@ final class Nodes implements AutoCloseable {
      */
     private synchronized List<ServiceProcess> outdated(
             List<Launcher.Layout> layouts, Set<String> reloading) {
-        var starting =
-                nodes.values().stream()
-                        .filter(node -> node.state == State.STARTING)
-                        .filter(node -> reloading.contains(node.service.name()))
-                        .toList();
+        var starting = starting(reloading);
         var outdated = new ArrayList<ServiceProcess>();
         for (var started : List.copyOf(processes.values())) {
             if (!layouts.contains(started.layout())
@@ -192,7 +216,8 @@ final class Nodes implements AutoCloseable {
     }
 
     /** Loads the code of each waiting node whose turn it is, and reports when none is left. */
-    private void advance() {
+    private synchronized void advance() {
+        notifyAll();
         if (!isOpen || isUpdating || closed) {
             return;
         }

@@ -94,15 +94,16 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
     }
 
     private boolean affects(Path file, LocalService service) {
-        if (isSettingsFile(file)) {
-            return service.readsSettingsIn(file.resolveSibling(""));
+        if (isSettingsFile(file) && service.readsSettingsIn(file.resolveSibling(""))) {
+            return true;
         }
         return repository.needs(service.module()).stream()
                 .anyMatch(module -> file.startsWith(module.folder().resolve("src")));
     }
 
     static boolean isSettingsFile(Path file) {
-        return String.valueOf(file.getFileName()).startsWith(".env");
+        var name = String.valueOf(file.getFileName());
+        return name.equals(".env") || (name.startsWith(".env.") && !name.equals(".env.example"));
     }
 
     /** Whether a service is the repository's own gateway. */

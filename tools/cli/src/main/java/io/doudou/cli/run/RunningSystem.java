@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Builds and runs the services of a folder, and follows their files. One thread uses it. */
 public final class RunningSystem implements AutoCloseable {
+
+    /** How long newer code waits for a start before it counts as hanging. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
     private final Path folder;
     private final RunOptions options;
@@ -139,7 +143,7 @@ public final class RunningSystem implements AutoCloseable {
             var cluster = new ClusterSettings(folder, options, ports);
             var launcher = new Launcher(folder, options, cluster, shell, work);
             try (var own = new OwnNodes(cluster, work.resolve("console"), log);
-                    var nodes = new Nodes(launcher, log, all -> settled(own, cluster, all));
+                    var nodes = new Nodes(launcher, log, START_TIMEOUT, all -> settled(own, cluster, all));
                     var files = new WatchedFiles(folder, plan)) {
                 var parts = new Parts(cluster, launcher, own, nodes);
                 update(parts, plan.services());
@@ -177,10 +181,14 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     private void follow(Parts parts, WatchedFiles watched) throws InterruptedException {
+        // The files of an update that failed are part of the next.
+        var files = new HashSet<Path>();
         while (!Thread.interrupted()) {
-            var files = watched.next();
-            say("changed " + summary(files));
+            var saved = watched.next();
+            say("changed " + summary(saved));
+            files.addAll(saved);
             try {
+                build.changed(saved);
                 var hasNewPom = files.stream().anyMatch(file -> file.endsWith("pom.xml"));
                 if (hasNewPom) {
                     planAgain();
@@ -190,11 +198,12 @@ public final class RunningSystem implements AutoCloseable {
                         .filter(Plan::isSettingsFile)
                         .forEach(it -> settingsChanged(parts, it));
                 update(parts, hasNewPom ? plan.services() : plan.affectedBy(files));
+                files.clear();
             } catch (Failure failure) {
                 terminal.failure(failure.message());
                 failure.details().forEach(terminal::detail);
             } catch (UncheckedIOException failure) {
-                // Files come and go while Git switches branches; another change follows.
+                // Files come and go while Git switches branches, and another change follows.
                 terminal.failure("cannot build: " + failure.getCause());
             }
         }

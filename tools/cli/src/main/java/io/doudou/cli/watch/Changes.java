@@ -3,7 +3,6 @@ package io.doudou.cli.watch;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.methvin.watcher.DirectoryWatcher;
-import io.methvin.watcher.hashing.FileHasher;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +19,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +26,7 @@ import java.util.stream.Stream;
  * operating system, and the few files beside them ({@code pom.xml}, {@code .env}) by polling. One
  * thread reads the changes.
  */
-public final class Changes implements AutoCloseable {
+final class Changes implements AutoCloseable {
 
     /**
      * Editors write a file in several steps; it is complete when no event followed for this long.
@@ -40,7 +38,7 @@ public final class Changes implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-    private final Supplier<Stream<Path>> polled;
+    private final Project project;
     private final Runnable onChange;
     private final BlockingQueue<Path> events = new LinkedBlockingQueue<>();
 
@@ -48,7 +46,7 @@ public final class Changes implements AutoCloseable {
     private final AtomicBoolean idle = new AtomicBoolean(true);
 
     private final DirectoryWatcher watcher;
-    private Map<Path, FileTime> modifiedTimes = Map.of();
+    private Map<Path, FileTime> modifiedTimes;
 
     /**
      * Starts watching.
@@ -57,33 +55,13 @@ public final class Changes implements AutoCloseable {
      * @param onChange called, on any thread, at the first event of a change
      */
     Changes(Project project, Runnable onChange) {
-        this(
-                project,
-                () -> settingsFiles(project.home()),
-                FileHasher.DEFAULT_FILE_HASHER,
-                onChange);
-    }
-
-    /**
-     * Starts watching. Saving a file counts as a change even if its content is the same.
-     *
-     * @param others returns the files to poll beside the POMs; they need not exist
-     */
-    public Changes(Project project, Supplier<Stream<Path>> others) {
-        this(project, others, FileHasher.LAST_MODIFIED_TIME, () -> {});
-    }
-
-    private Changes(
-            Project project, Supplier<Stream<Path>> others, FileHasher hasher, Runnable onChange) {
-        var poms = project.modules().stream().map(it -> it.folder().resolve("pom.xml")).toList();
-        this.polled = () -> Stream.concat(poms.stream(), others.get());
+        this.project = project;
         this.onChange = onChange;
         this.modifiedTimes = readModifiedTimes();
         try {
             this.watcher =
                     DirectoryWatcher.builder()
                             .paths(folders(project))
-                            .fileHasher(hasher)
                             .listener(event -> onEvent(event.path()))
                             .build();
         } catch (IOException broken) {
@@ -130,7 +108,7 @@ public final class Changes implements AutoCloseable {
      *
      * @return the files, sorted
      */
-    public Set<Path> next() throws InterruptedException {
+    Set<Path> next() throws InterruptedException {
         idle.set(true);
         if (!events.isEmpty()) {
             signalChange();
@@ -170,28 +148,14 @@ public final class Changes implements AutoCloseable {
 
     private Map<Path, FileTime> readModifiedTimes() {
         var times = new HashMap<Path, FileTime>();
-        try {
-            polled.get().forEach(file -> putModifiedTime(file, times));
-        } catch (UncheckedIOException vanished) {
+        try (Stream<Path> beside = Files.list(project.home())) {
+            var poms = project.modules().stream().map(module -> module.folder().resolve("pom.xml"));
+            var dotEnv = beside.filter(it -> String.valueOf(it.getFileName()).startsWith(".env"));
+            Stream.concat(poms, dotEnv).forEach(file -> putModifiedTime(file, times));
+        } catch (IOException vanished) {
             return modifiedTimes; // The project's folder is being replaced: try again later.
         }
         return times;
-    }
-
-    /**
-     * The files {@code .env} and {@code .env.*} of a folder.
-     *
-     * @throws UncheckedIOException when the folder cannot be read
-     */
-    public static Stream<Path> settingsFiles(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files
-                    .filter(it -> String.valueOf(it.getFileName()).startsWith(".env"))
-                    .toList()
-                    .stream();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     private static void putModifiedTime(Path file, Map<Path, FileTime> times) {
