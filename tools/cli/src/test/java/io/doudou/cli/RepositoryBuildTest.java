@@ -78,7 +78,11 @@ class RepositoryBuildTest {
                 Files.setLastModifiedTime(file, LONG_AGO);
             }
         }
-        var repository = Repository.in(folder);
+        open(folder);
+    }
+
+    private void open(Path root) {
+        var repository = Repository.in(root);
         var out = new PrintWriter(Writer.nullWriter());
         var terminal = new Terminal(out, out, false, true, () -> Instant.EPOCH);
         var reactor = new Reactor(repository, new Maven(new ProjectShell()), folder);
@@ -133,6 +137,21 @@ class RepositoryBuildTest {
         update();
 
         assertThat(main).isNotEmptyFile();
+    }
+
+    @Test
+    void aCopyOfTheProjectUsesItsOwnModules(@TempDir Path copy) throws IOException {
+        FileTree.copy(folder, copy);
+        var original = "   shop:api:jar:1:compile:" + folder.resolve("api/target/classes");
+        for (var module : List.of(".", "api", "service")) {
+            Files.setLastModifiedTime(copy.resolve(module, "pom.xml"), LONG_AGO);
+            var list = module.equals("service") ? original : "";
+            Files.writeString(copy.resolve(module, "target/doudou/libraries"), list);
+        }
+        open(copy);
+
+        assertThat(build.jars(program)).isEmpty();
+        assertThat(build.classes(program)).contains(copy.resolve("api/target/classes"));
     }
 
     private void update() {

@@ -8,6 +8,7 @@ import io.doudou.cli.project.FileTree;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** {@code doudou run} in a folder with two projects of {@code svc init}; one calls the other. */
+@Timeout(900)
 class RunFolderTest {
 
     private static final String USERS = "user-service";

@@ -27,7 +27,7 @@ public record Libraries(List<Entry> entries) {
      */
     private static final Pattern LINE =
             Pattern.compile(
-                    "\\s*[^:\\s]+:[^:]+:[^:]+:(?:[^:]+:)?[^:]+"
+                    "\\s*[^:\\s]+:([^:]+):[^:]+:(?:[^:]+:)?[^:]+"
                             + ":(compile|provided|system|runtime|test):(.+?)"
                             + "(?: \\(optional\\))?(?: -- module .*)?\\s*");
 
@@ -99,9 +99,9 @@ public record Libraries(List<Entry> entries) {
     }
 
     /** The list that Maven has just written, whatever the times of the POMs say. */
-    static Optional<Libraries> listed(Module module) {
+    static Optional<Libraries> listed(Project project, Module module) {
         try {
-            return Optional.of(parse(Files.readAllLines(module.libraryList())));
+            return Optional.of(parse(Files.readAllLines(module.libraryList()), project.modules()));
         } catch (IOException failed) {
             return Optional.empty();
         }
@@ -113,7 +113,7 @@ public record Libraries(List<Entry> entries) {
             return Optional.empty();
         }
         try {
-            var libraries = parse(Files.readAllLines(list));
+            var libraries = parse(Files.readAllLines(list), project.modules());
             return isCurrent(project, list) && libraries.arePresent()
                     ? Optional.of(libraries)
                     : Optional.empty();
@@ -140,13 +140,26 @@ public record Libraries(List<Entry> entries) {
     }
 
     static Libraries parse(List<String> lines) {
+        return parse(lines, List.of());
+    }
+
+    private static Libraries parse(List<String> lines, List<Module> modules) {
         var entries = new ArrayList<Entry>();
         for (var line : lines) {
             var matcher = LINE.matcher(line.replaceAll("\033\\[[0-9;]*m", ""));
             if (matcher.matches()) {
-                entries.add(new Entry(matcher.group(1), Path.of(matcher.group(2))));
+                var path = currentPath(matcher.group(1), Path.of(matcher.group(3)), modules);
+                entries.add(new Entry(matcher.group(2), path));
             }
         }
         return new Libraries(List.copyOf(entries));
+    }
+
+    /** The list of a project that was moved or copied names its modules in their old place. */
+    private static Path currentPath(String artifact, Path listed, List<Module> modules) {
+        var named = modules.stream().filter(module -> module.name().equals(artifact)).toList();
+        return named.size() == 1 && listed.endsWith("target/classes")
+                ? named.getFirst().classes()
+                : listed;
     }
 }

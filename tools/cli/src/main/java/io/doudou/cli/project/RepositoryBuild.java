@@ -200,7 +200,7 @@ public final class RepositoryBuild {
             outcome.failed().forEach(current::remove);
         }
         fail(outcome.failed(), outcome.errors());
-        readLibraries(modules, Libraries::listed);
+        readLibraries(modules, module -> Libraries.listed(repository.whole(), module));
     }
 
     private Reactor.Outcome runMaven(String title, List<Module> modules, boolean compile) {
