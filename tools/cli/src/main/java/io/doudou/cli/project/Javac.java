@@ -36,6 +36,7 @@ public final class Javac implements AutoCloseable {
 
     private final JavaCompiler compiler;
     private final StandardJavaFileManager disk;
+    private final JooqClasses inputs;
 
     /** Find the processors, in the order in which they run. */
     private final List<ClassLoader> loaders;
@@ -66,6 +67,7 @@ public final class Javac implements AutoCloseable {
                     List.of());
         }
         disk = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+        inputs = new JooqClasses(disk);
     }
 
     /**
@@ -79,7 +81,7 @@ public final class Javac implements AutoCloseable {
             List<Path> classPath,
             List<Path> resources,
             List<String> options) {
-        var files = new MemoryFiles(disk, resources);
+        var files = new MemoryFiles(inputs, resources);
         return run(sources, classPath, files, options, (task, _) -> call(task), (_, done) -> done);
     }
 
@@ -107,7 +109,7 @@ public final class Javac implements AutoCloseable {
             BiFunction<Analysis, Compilation, T> reader) {
         // A class that lacks a method must not hide errors in others.
         var options = List.of("--should-stop=ifError=FLOW");
-        var files = new MemoryFiles(disk, resources);
+        var files = new MemoryFiles(inputs, resources);
         return run(sources, classPath, files, options, Javac::parseAndAnalyze, reader);
     }
 
@@ -120,7 +122,7 @@ public final class Javac implements AutoCloseable {
         return run(
                 List.of(source),
                 List.of(),
-                new MemoryFiles(disk, List.of()),
+                new MemoryFiles(inputs, List.of()),
                 List.of("-proc:none"),
                 (task, _) -> parsed(task),
                 reader);

@@ -20,14 +20,13 @@ import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
 /**
  * A file manager for the compiler that reads from disk and writes to memory, so that a failed
  * compilation changes no file.
  */
-final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManager> {
+final class MemoryFiles extends ForwardingJavaFileManager<JavaFileManager> {
 
     private final Map<String, InMemoryFile> classes = new TreeMap<>();
     private final Map<String, InMemoryFile> sources = new TreeMap<>();
@@ -38,7 +37,7 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
      * @param disk reads sources and libraries
      * @param resources folders whose files belong on the class path, where builds copy them
      */
-    MemoryFiles(StandardJavaFileManager disk, List<Path> resources) {
+    MemoryFiles(JavaFileManager disk, List<Path> resources) {
         super(disk);
         this.resources = List.copyOf(resources);
     }
