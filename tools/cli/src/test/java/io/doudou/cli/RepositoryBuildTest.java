@@ -105,7 +105,10 @@ class RepositoryBuildTest {
 
     @Test
     void aFileThatIsRestoredWithItsOldTimeIsCompiled() throws IOException {
-        var texts = write("api/src/main/java/Texts.java", "interface Texts { String NAME = \"backup\"; }");
+        var texts =
+                write(
+                        "api/src/main/java/Texts.java",
+                        "interface Texts { String NAME = \"backup\"; }");
         Files.setLastModifiedTime(texts, LONG_AGO);
         build.changed(List.of(texts));
         update();

@@ -45,7 +45,11 @@ final class Nodes implements AutoCloseable {
      * @param startTimeout how long newer code waits for a start before the process is replaced
      * @param onSettled gets the status of each node, whenever none is starting
      */
-    Nodes(Launcher launcher, MergedLog log, Duration startTimeout, Consumer<Map<String, String>> onSettled) {
+    Nodes(
+            Launcher launcher,
+            MergedLog log,
+            Duration startTimeout,
+            Consumer<Map<String, String>> onSettled) {
         this.launcher = launcher;
         this.log = log;
         this.startTimeout = startTimeout;

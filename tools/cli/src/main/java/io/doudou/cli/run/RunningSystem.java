@@ -143,7 +143,12 @@ public final class RunningSystem implements AutoCloseable {
             var cluster = new ClusterSettings(folder, options, ports);
             var launcher = new Launcher(folder, options, cluster, shell, work);
             try (var own = new OwnNodes(cluster, work.resolve("console"), log);
-                    var nodes = new Nodes(launcher, log, START_TIMEOUT, all -> settled(own, cluster, all));
+                    var nodes =
+                            new Nodes(
+                                    launcher,
+                                    log,
+                                    START_TIMEOUT,
+                                    all -> settled(own, cluster, all));
                     var files = new WatchedFiles(folder, plan)) {
                 var parts = new Parts(cluster, launcher, own, nodes);
                 update(parts, plan.services());

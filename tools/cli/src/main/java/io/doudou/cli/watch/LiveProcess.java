@@ -57,11 +57,16 @@ public final class LiveProcess implements AutoCloseable {
                 installed
                         .map(Installation::runner)
                         .orElseGet(() -> ownClasses(work.resolve("runner")));
+        var cache =
+                installed
+                        .flatMap(Installation::runnerFlag)
+                        .map(flag -> ClassCache.of(flag, jars))
+                        .orElseGet(() -> ClassCache.none(jars));
         var classPath = new ArrayList<>(List.of(own));
-        classPath.addAll(jars);
+        classPath.addAll(cache.jars());
         // Fast warm-up matters more here than peak performance.
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
-        installed.flatMap(Installation::runnerFlag).ifPresent(flags::add);
+        flags.addAll(cache.flags());
         return Service.program(folder, flags, classPath, main.getName());
     }
 
