@@ -98,7 +98,7 @@ class RunFolderTest {
             assertThat(run.get("front door", "/user?id=1")).doesNotContain("Ada");
             run.awaitTool(
                     run.address("front door") + "/mcp",
-                    "buyers_getBuyer",
+                    "ordersvc_getBuyer",
                     "{\"crash\":false}",
                     "buyer Ada");
             run.awaitTool(run.address("agents"), "console_traces", "{}", "GET /buyer");
