@@ -47,7 +47,8 @@ final class ConsolePages implements OwnPages {
 
     synchronized Console get() {
         if (console == null) {
-            console = new Console(application, this, ticker);
+            var settings = ManagementOptions.ofConsole(application.settings());
+            console = new Console(application, settings, this, ticker);
         }
         return console;
     }

@@ -2,7 +2,7 @@ package io.doudou.management;
 
 import io.doudou.api.Api;
 import io.doudou.http.HttpOptions;
-import io.doudou.management.console.ConsoleAccess;
+import io.doudou.management.console.ConsoleSettings;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
@@ -83,11 +83,21 @@ public final class ManagementOptions {
             throw new IllegalArgumentException(
                     KEY.key() + " must have at least " + KEY_CHARS_MIN + " characters");
         }
-        if (!ConsoleAccess.hasLogin(settings)) {
+        if (!ofConsole(settings).hasLogin()) {
             throw new IllegalArgumentException(
                     "%s is set, but the management pages have no login, so they would show other nodes to everyone; set %s and %s, or %s"
                             .formatted(KEY.key(), USER.key(), PASS.key(), ROLE.key()));
         }
+    }
+
+    static ConsoleSettings ofConsole(Settings settings) {
+        return new ConsoleSettings(
+                settings.get(USER),
+                settings.get(PASS),
+                settings.get(ROLE),
+                settings.get(KEY),
+                settings.get(PORT),
+                settings.get(PEER_TIMEOUT));
     }
 
     /** Whether the pages are on another port than the services. */

@@ -43,7 +43,7 @@ final class PageHandlers {
         this.registry = new RegistryPage(registryView, application::ready, ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
-        this.access = new ConsoleAccess(application.settings());
+        this.access = new ConsoleAccess(ManagementOptions.ofConsole(application.settings()));
         this.console = new ConsolePages(application, health, events, documents, ticker);
     }
 

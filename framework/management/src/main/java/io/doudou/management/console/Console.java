@@ -36,13 +36,13 @@ public final class Console {
     private final PeerEndpoint endpoint;
     private final Ticker ticker;
 
-    public Console(Surface.Mounted application, OwnPages pages, Ticker ticker) {
-        var settings = application.settings();
+    public Console(
+            Surface.Mounted application, ConsoleSettings settings, OwnPages pages, Ticker ticker) {
         var seal = Seal.of(settings);
         var tickets = new Tickets(ticker);
         this.access = new ConsoleAccess(settings);
-        this.own = new OwnAnswers(application, pages, tickets, ticker);
-        this.peers = new Peers(application, seal, own, ticker);
+        this.own = new OwnAnswers(application, settings, pages, tickets, ticker);
+        this.peers = new Peers(application, settings, seal, own, ticker);
         this.endpoint = new PeerEndpoint(settings, seal, own, tickets, ticker);
         this.ticker = ticker;
     }

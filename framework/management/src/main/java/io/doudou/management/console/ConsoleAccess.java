@@ -3,8 +3,6 @@ package io.doudou.management.console;
 import io.doudou.api.Internal;
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
-import io.doudou.management.ManagementOptions;
-import io.doudou.option.Settings;
 
 import java.net.InetAddress;
 import java.util.regex.Pattern;
@@ -33,14 +31,8 @@ public final class ConsoleAccess {
 
     private final boolean hasLogin;
 
-    public ConsoleAccess(Settings settings) {
-        this.hasLogin = hasLogin(settings);
-    }
-
-    /** Whether the management pages require a login. */
-    public static boolean hasLogin(Settings settings) {
-        return !settings.get(ManagementOptions.PASS).isBlank()
-                || !settings.get(ManagementOptions.ROLE).isEmpty();
+    public ConsoleAccess(ConsoleSettings settings) {
+        this.hasLogin = settings.hasLogin();
     }
 
     /** Whether a request, which has passed the login if there is one, gets users' data. */

@@ -27,12 +27,17 @@ final class OwnAnswers {
     private final OwnState state;
     private final Optional<TemporaryLevels> levels;
 
-    OwnAnswers(Surface.Mounted application, OwnPages pages, Tickets tickets, Ticker ticker) {
+    OwnAnswers(
+            Surface.Mounted application,
+            ConsoleSettings settings,
+            OwnPages pages,
+            Tickets tickets,
+            Ticker ticker) {
         this.application = application;
         this.pages = pages;
         this.tickets = tickets;
         this.recording = Recording.of(application);
-        this.state = new OwnState(application, recording, pages, ticker);
+        this.state = new OwnState(application, settings, recording, pages, ticker);
         this.levels = application.logLevels().map(each -> new TemporaryLevels(each, ticker));
     }
 

@@ -3,7 +3,6 @@ package io.doudou.management.console;
 import io.doudou.codec.tree.Json;
 import io.doudou.figure.Figure;
 import io.doudou.http.Surface;
-import io.doudou.management.ManagementOptions;
 import io.doudou.management.recording.Edge;
 import io.doudou.management.recording.JobState;
 import io.doudou.management.recording.Recording;
@@ -30,13 +29,18 @@ final class OwnState {
     /** How long checks and brokers may delay an answer. */
     private final Duration waitMax;
 
-    OwnState(Surface.Mounted application, Recording recording, OwnPages pages, Ticker ticker) {
+    OwnState(
+            Surface.Mounted application,
+            ConsoleSettings settings,
+            Recording recording,
+            OwnPages pages,
+            Ticker ticker) {
         this.application = application;
         this.recording = recording;
         this.health = new Refreshed<>(pages::health, ticker);
         this.queues = new Refreshed<>(pages::queues, ticker);
         this.metrics = new Refreshed<>(application::figures, ticker);
-        this.waitMax = application.settings().get(ManagementOptions.PEER_TIMEOUT).dividedBy(5);
+        this.waitMax = settings.peerTimeout().dividedBy(5);
     }
 
     /** This node's part of the map. */

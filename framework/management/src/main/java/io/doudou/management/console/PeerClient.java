@@ -4,7 +4,6 @@ import io.doudou.call.limit.GuessLimit;
 import io.doudou.codec.tree.Json;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.HttpOptions;
-import io.doudou.management.ManagementOptions;
 import io.doudou.management.console.Missing.Reason;
 import io.doudou.management.console.PeerHttp.Received;
 import io.doudou.option.Settings;
@@ -33,11 +32,11 @@ final class PeerClient {
     private final int ownPagesPort;
     private final String ownRoot;
 
-    PeerClient(Settings settings, Optional<Seal> seal) {
+    PeerClient(Settings settings, ConsoleSettings console, Optional<Seal> seal) {
         this.http = new PeerHttp(settings);
         this.seal = seal;
-        this.lacksKey = seal.isEmpty() && ConsoleAccess.hasLogin(settings);
-        this.ownPagesPort = settings.get(ManagementOptions.PORT);
+        this.lacksKey = seal.isEmpty() && console.hasLogin();
+        this.ownPagesPort = console.pagesPort();
         this.ownRoot = settings.get(HttpOptions.ROUTE_ROOT_PATH);
     }
 

@@ -10,8 +10,6 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Body;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.management.ManagementOptions;
-import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import java.util.Optional;
@@ -40,7 +38,7 @@ final class PeerEndpoint {
     private final GuessLimit guesses;
 
     PeerEndpoint(
-            Settings settings,
+            ConsoleSettings settings,
             Optional<Seal> seal,
             OwnAnswers answers,
             Tickets tickets,
@@ -48,8 +46,8 @@ final class PeerEndpoint {
         this.answers = answers;
         this.tickets = tickets;
         this.seal = seal;
-        this.hasLogin = ConsoleAccess.hasLogin(settings);
-        this.isKeyGuessable = settings.get(ManagementOptions.KEY).isBlank();
+        this.hasLogin = settings.hasLogin();
+        this.isKeyGuessable = settings.key().isBlank();
         this.guesses = new GuessLimit(ticker);
     }
 

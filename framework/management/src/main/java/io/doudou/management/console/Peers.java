@@ -4,7 +4,6 @@ import io.doudou.codec.tree.Json;
 import io.doudou.fault.Fault;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Surface;
-import io.doudou.management.ManagementOptions;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
@@ -50,6 +49,7 @@ final class Peers {
     private record Foreign(Missing reply, long sinceNanos) {}
 
     private final Settings settings;
+    private final ConsoleSettings console;
     private final Optional<Seal> seal;
     private final OwnAnswers own;
     private final Ticker ticker;
@@ -61,12 +61,18 @@ final class Peers {
     // Guarded by this. A node that is alone, or is only asked, needs none.
     private @Nullable PeerClient client;
 
-    Peers(Surface.Mounted application, Optional<Seal> seal, OwnAnswers own, Ticker ticker) {
+    Peers(
+            Surface.Mounted application,
+            ConsoleSettings console,
+            Optional<Seal> seal,
+            OwnAnswers own,
+            Ticker ticker) {
         this.settings = application.settings();
+        this.console = console;
         this.seal = seal;
         this.own = own;
         this.ticker = ticker;
-        this.timeout = settings.get(ManagementOptions.PEER_TIMEOUT);
+        this.timeout = console.peerTimeout();
         var scheme = settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty() ? "http" : "https";
         this.registry =
                 new Refreshed<>(() -> Peer.of(application.roster().sightings(), scheme), ticker);
@@ -186,7 +192,7 @@ final class Peers {
 
     private synchronized PeerClient client() {
         if (client == null) {
-            client = new PeerClient(settings, seal);
+            client = new PeerClient(settings, console, seal);
         }
         return client;
     }

@@ -2,9 +2,6 @@ package io.doudou.management.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.management.ManagementOptions;
-import io.doudou.option.Settings;
-
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -43,17 +40,16 @@ final class Seal {
     }
 
     /** The seal of the key, else of the user and password that are in force; else none. */
-    static Optional<Seal> of(Settings settings) {
-        var key = settings.get(ManagementOptions.KEY);
+    static Optional<Seal> of(ConsoleSettings settings) {
+        var key = settings.key();
         if (!key.isBlank()) {
             return Optional.of(derived(key, 1));
         }
-        var password = settings.get(ManagementOptions.PASS);
-        if (password.isBlank() || !settings.get(ManagementOptions.ROLE).isEmpty()) {
+        var password = settings.password();
+        if (password.isBlank() || !settings.role().isEmpty()) {
             return Optional.empty();
         }
-        var user = settings.get(ManagementOptions.USER);
-        return Optional.of(derived(user + ":" + password, ITERATIONS));
+        return Optional.of(derived(settings.user() + ":" + password, ITERATIONS));
     }
 
     private static Seal derived(String secret, int iterations) {

@@ -1,6 +1,5 @@
 package io.doudou.management.recording;
 
-import io.doudou.app.ApplicationOptions;
 import io.doudou.http.NodeRecorder;
 import io.doudou.http.Surface;
 import io.doudou.time.Ticker;
@@ -100,9 +99,10 @@ public final class Recording {
 
     private ServedRoutes unrecordedRoutes() {
         var services = application.services();
-        var name = application.settings().get(ApplicationOptions.SERVICE_NAME);
-        return new ServedRoutes(
-                services, own -> services.size() == 1 && !name.isEmpty() ? name : own);
+        var announced = application.announced();
+        // GDD_SERVICE_NAME renames a single service.
+        var isSingle = services.size() == 1 && announced.size() == 1;
+        return new ServedRoutes(services, own -> isSingle ? announced.getFirst().name() : own);
     }
 
     /** The program as a whole is a service if it has no other, or has work that none owns. */

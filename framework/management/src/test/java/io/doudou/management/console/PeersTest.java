@@ -38,6 +38,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -194,7 +195,8 @@ class PeersTest {
         var request =
                 new Request(
                         "POST", "/", "", Map.of(), new FieldList(), question, "127.0.0.1", "http");
-        var console = new Console(new Asker(), hanging, Ticker.system());
+        var settings = new ConsoleSettings("", "", "", "", 0, Duration.ofSeconds(1));
+        var console = new Console(new Asker(), settings, hanging, Ticker.system());
         Thread.currentThread().interrupt();
         var response = console.peer(request);
         var isInterrupted = Thread.interrupted();
