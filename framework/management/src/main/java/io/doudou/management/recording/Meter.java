@@ -3,12 +3,16 @@ package io.doudou.management.recording;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Counts the operations of about the last minute, with their durations. Lock-free. */
+/**
+ * Counts the operations of about the last minute, with their durations. Its slots follow the time
+ * of day, so that a caller and the node that it calls count the same operations. Lock-free.
+ */
 final class Meter {
 
     private static final long SLOT_NANOS = Duration.ofSeconds(15).toNanos();
@@ -21,7 +25,14 @@ final class Meter {
 
     private final AtomicReferenceArray<@Nullable Slot> slots = new AtomicReferenceArray<>(SLOTS);
 
+    /** How much of its first slot had passed when the recording began. */
+    private final long phaseNanos;
+
     private record Slot(long number, AtomicIntegerArray counts) {}
+
+    Meter(Instant recordingStart) {
+        this.phaseNanos = Math.floorMod(Recorder.micros(recordingStart), SLOT_NANOS / 1000) * 1000;
+    }
 
     /**
      * Counts one operation.
@@ -29,7 +40,7 @@ final class Meter {
      * @param nowNanos since the recording began
      */
     void count(long nowNanos, long tookNanos, boolean isError) {
-        var counts = slot(nowNanos / SLOT_NANOS).counts();
+        var counts = slot((nowNanos + phaseNanos) / SLOT_NANOS).counts();
         counts.incrementAndGet(Traffic.bucketOf(tookNanos / 1000));
         if (isError) {
             counts.incrementAndGet(ERRORS);
@@ -48,7 +59,7 @@ final class Meter {
     }
 
     Traffic traffic(long nowNanos) {
-        long oldest = Math.max(0, nowNanos / SLOT_NANOS - SLOTS + 1);
+        long oldest = (nowNanos + phaseNanos) / SLOT_NANOS - SLOTS + 1;
         var buckets = new TreeMap<Integer, Long>();
         long errors = 0;
         for (int i = 0; i < SLOTS; i++) {
@@ -59,7 +70,8 @@ final class Meter {
             }
         }
         long count = buckets.values().stream().mapToLong(Long::longValue).sum();
-        double seconds = Math.max(1, (nowNanos - oldest * SLOT_NANOS) / NANOS_PER_SECOND);
+        long sinceNanos = Math.max(0, oldest * SLOT_NANOS - phaseNanos);
+        double seconds = Math.max(1, (nowNanos - sinceNanos) / NANOS_PER_SECOND);
         return new Traffic(count, errors, count / seconds, buckets);
     }
 

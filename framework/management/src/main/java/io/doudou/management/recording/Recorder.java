@@ -60,6 +60,7 @@ public final class Recorder implements NodeRecorder {
         this.originNanos = ticker.nanos();
         this.sites =
                 new Sites(
+                        ticker.now(),
                         service ->
                                 settings.text(Registry.addressKey(service))
                                         .filter(text -> !text.isBlank())

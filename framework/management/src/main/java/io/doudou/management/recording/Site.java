@@ -20,8 +20,8 @@ record Site(
     /** The names of a site, as in {@link Span}. */
     record Key(Span.Kind kind, String service, String name, String target, String route) {}
 
-    static Site of(Key key, boolean isOutside) {
+    static Site of(Key key, boolean isOutside, Meter meter) {
         var totals = key.kind() == Span.Kind.CALL ? new CallTotals.Counters() : null;
-        return new Site(key, isOutside, true, new Meter(), totals);
+        return new Site(key, isOutside, true, meter, totals);
     }
 }

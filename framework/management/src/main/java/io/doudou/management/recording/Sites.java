@@ -2,6 +2,7 @@ package io.doudou.management.recording;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,10 +27,12 @@ final class Sites {
     private static final int CALLED_TARGETS_MAX = 250;
 
     private final Map<Site.Key, Site> sites = new ConcurrentHashMap<>();
+    private final Instant recordingStart;
     private final Predicate<String> isOutside;
     private final AtomicIntegerArray counts = new AtomicIntegerArray(Span.Kind.values().length);
 
-    Sites(Predicate<String> isOutside) {
+    Sites(Instant recordingStart, Predicate<String> isOutside) {
+        this.recordingStart = recordingStart;
         this.isOutside = isOutside;
     }
 
@@ -80,7 +83,10 @@ final class Sites {
     }
 
     private Site create(Site.Key key) {
-        return Site.of(key, key.kind() == Span.Kind.CALL && isOutside.test(key.target()));
+        return Site.of(
+                key,
+                key.kind() == Span.Kind.CALL && isOutside.test(key.target()),
+                new Meter(recordingStart));
     }
 
     boolean isOutside(String service) {

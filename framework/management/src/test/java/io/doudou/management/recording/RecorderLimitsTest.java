@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -120,8 +121,8 @@ class RecorderLimitsTest {
 
     @Test
     void trafficIsThatOfTheLastMinuteAndAddsUpAcrossNodes() {
-        var fast = new Meter();
-        var slow = new Meter();
+        var fast = new Meter(Instant.EPOCH);
+        var slow = new Meter(Instant.EPOCH);
         long second = Duration.ofSeconds(1).toNanos();
         slow.count(0, 100 * second, true);
         for (int i = 0; i < 980; i++) {
@@ -139,6 +140,26 @@ class RecorderLimitsTest {
         assertThat(both.percentileMicros(0.5)).isBetween(850L, 1150L);
         assertThat(both.percentileMicros(0.99)).isBetween(850_000L, 1_150_000L);
         assertThat(fast.traffic(200 * second).count()).isZero();
+    }
+
+    @Test
+    void nodesThatStartedAtDifferentTimesForgetAnOperationTogether() {
+        ticker.advance(Duration.ofSeconds(7));
+        var later = new Recorder(Settings.none(), ticker, new Random(2));
+        ticker.advance(Duration.ofSeconds(10));
+        recorder.beginInProcess("stock", "Get").close();
+        later.beginInProcess("stock", "Get").close();
+        assertThat(traffic(later).rate()).as("since its start").isCloseTo(0.1, within(0.001));
+
+        for (int second = 0; second < 80; second++) {
+            assertThat(traffic(later).count()).isEqualTo(traffic(recorder).count());
+            ticker.advance(Duration.ofSeconds(1));
+        }
+        assertThat(traffic(later).count()).isZero();
+    }
+
+    private static Traffic traffic(Recorder node) {
+        return Edges.of(node).stream().map(Edge::traffic).reduce(Traffic.NONE, Traffic::plus);
     }
 
     @Test
@@ -198,7 +219,7 @@ class RecorderLimitsTest {
     @Test
     void thePercentilesOfOneOperationAreCloseToItsDuration() {
         for (long micros = 1000; micros < 60_000_000; micros += micros / 50) {
-            var meter = new Meter();
+            var meter = new Meter(Instant.EPOCH);
             meter.count(0, micros * 1000, false);
 
             assertThat(meter.traffic(0).percentileMicros(0.99))
