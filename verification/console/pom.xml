@@ -19,6 +19,11 @@
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-consul</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-data</artifactId>
       <scope>test</scope>
     </dependency>
