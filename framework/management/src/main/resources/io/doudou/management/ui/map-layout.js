@@ -41,9 +41,12 @@ function placeAll({ vertices, edges }, direction) {
     : { width: -GAP, height: -GAP, boxes: new Map(), lines: new Map() };
   if (single.length === 0) return [drawing];
   const fitting = (length, step) => Math.max(Math.floor(length / step), Math.ceil(Math.sqrt(single.length)));
+  const columns = Math.ceil(single.length / fitting(drawing.height, CELL.height));
+  // The buttons of the map are at the top.
+  const top = Math.max(0, drawing.height + GAP - Math.ceil(single.length / columns) * CELL.height);
   return [
     withGrid(drawing, single, Math.min(single.length, fitting(drawing.width, CELL.width)), { left: 0, top: drawing.height + GAP }),
-    withGrid(drawing, single, Math.ceil(single.length / fitting(drawing.height, CELL.height)), { left: drawing.width + GAP, top: 0 }),
+    withGrid(drawing, single, columns, { left: drawing.width + GAP, top }),
   ];
 }
 
