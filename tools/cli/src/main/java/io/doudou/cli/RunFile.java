@@ -10,9 +10,12 @@ import io.doudou.cli.watch.WatchedFile;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +56,17 @@ final class RunFile implements Callable<Integer> {
     private final CommandContext context;
     private final Terminal terminal;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it before it runs anything
+    private CommandSpec spec;
+
+    /** A file, so that shells complete it; unlike a path, it can hold any setting. */
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "FOLDER|FILE",
             description = "A folder of services, or a Java file. Default: the current folder.")
-    private String target = ".";
+    private File target = new File(".");
 
     @Parameters(
             index = "1..*",
@@ -80,15 +88,16 @@ final class RunFile implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (target.startsWith("-")) {
-            var settings = Stream.concat(Stream.of(target), arguments.stream()).toList();
+        if (target.getPath().startsWith("-")) {
+            var typed = spec.positionalParameters().getFirst().originalStringValues();
+            var settings = Stream.concat(typed.stream(), arguments.stream()).toList();
             return folder.run(context, settings, check);
         }
-        if (Files.isDirectory(context.resolve(target))) {
-            return folder.run(context.in(context.resolve(target)), arguments, check);
+        if (Files.isDirectory(context.resolve(target.getPath()))) {
+            return folder.run(context.in(context.resolve(target.getPath())), arguments, check);
         }
         if (check) {
-            check(JavaFile.read(context.resolve(target)));
+            check(JavaFile.read(context.resolve(target.getPath())));
             return 0;
         }
         return run();
@@ -110,7 +119,7 @@ final class RunFile implements Callable<Integer> {
         try (var _ = ShutdownHook.ofThisThread();
                 var watched =
                         new WatchedFile(
-                                context.resolve(target),
+                                context.resolve(target.getPath()),
                                 context.folder(),
                                 libraries(),
                                 context.shell(),
