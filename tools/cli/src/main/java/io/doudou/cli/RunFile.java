@@ -10,10 +10,8 @@ import io.doudou.cli.watch.WatchedFile;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -29,6 +27,10 @@ import java.util.stream.Stream;
 @Command(
         name = "run",
         header = "Run all services of a folder, or a single file; reload on every save.",
+        customSynopsis = {
+            "@|bold doudou run|@ [OPTIONS] [FOLDER] [ARGUMENT...]",
+            "       @|bold doudou run|@ [OPTIONS] FILE [ARGUMENT...]"
+        },
         description = {
             "",
             "In a folder it finds the services, builds them, starts them as one cluster, and",
@@ -56,17 +58,21 @@ final class RunFile implements Callable<Integer> {
     private final CommandContext context;
     private final Terminal terminal;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it runs anything
-    private CommandSpec spec;
-
-    /** A file, so that shells complete it; unlike a path, it can hold any setting. */
+    // Both get the first argument. This one keeps it as it was typed, because it may be a setting.
     @Parameters(
             index = "0",
             arity = "0..1",
-            paramLabel = "FOLDER|FILE",
-            description = "A folder of services, or a Java file. Default: the current folder.")
-    private File target = new File(".");
+            paramLabel = "FOLDER",
+            description = "A folder of services. Default: the current folder.")
+    private String first = ".";
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            hideParamSyntax = true,
+            description = "The Java file of a single service.")
+    private File file = new File("");
 
     @Parameters(
             index = "1..*",
@@ -88,16 +94,15 @@ final class RunFile implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (target.getPath().startsWith("-")) {
-            var typed = spec.positionalParameters().getFirst().originalStringValues();
-            var settings = Stream.concat(typed.stream(), arguments.stream()).toList();
+        if (first.startsWith("-")) {
+            var settings = Stream.concat(Stream.of(first), arguments.stream()).toList();
             return folder.run(context, settings, check);
         }
-        if (Files.isDirectory(context.resolve(target.getPath()))) {
-            return folder.run(context.in(context.resolve(target.getPath())), arguments, check);
+        if (Files.isDirectory(context.resolve(first))) {
+            return folder.run(context.in(context.resolve(first)), arguments, check);
         }
         if (check) {
-            check(JavaFile.read(context.resolve(target.getPath())));
+            check(JavaFile.read(context.resolve(file.getPath())));
             return 0;
         }
         return run();
@@ -119,7 +124,7 @@ final class RunFile implements Callable<Integer> {
         try (var _ = ShutdownHook.ofThisThread();
                 var watched =
                         new WatchedFile(
-                                context.resolve(target.getPath()),
+                                context.resolve(file.getPath()),
                                 context.folder(),
                                 libraries(),
                                 context.shell(),
