@@ -107,6 +107,10 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     @Override
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         var outer = exported;
+        if (outer == null && !node.isEmpty()) {
+            // A call to a node names its span in a header, and a scope would cost stack frames.
+            return work.call();
+        }
         return outer == null
                 ? in(CallScope.current()).<R, X>call(work)
                 : outer.<R, X>call(() -> in(CallScope.current()).<R, X>call(work));
