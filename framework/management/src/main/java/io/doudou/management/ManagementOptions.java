@@ -44,8 +44,8 @@ public final class ManagementOptions {
 
     /**
      * Records traces and the traffic between services for the console, and the metrics of calls,
-     * where {@code GDD_MANAGE_ENABLE} is true. Turn it off to save up to 16 MB and a few percent of
-     * processor time.
+     * where {@code GDD_MANAGE_ENABLE} is true. Turn it off to save up to 16 MB and some processor
+     * time.
      */
     public static final Option<Boolean> RECORD = Option.flag("GDD_MANAGE_RECORD", true);
 
