@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-reactor</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Doudou</name>
   <description>Decentralised microservices from a plain Java interface.</description>
@@ -90,8 +90,10 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- A fixed date makes two builds of one commit give the same bytes. -->
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <!-- A fixed date makes two builds of one commit give the same bytes. dev/package passes the date of the commit. -->
+    <project.build.outputTimestamp>2026-12-28T00:00:00Z</project.build.outputTimestamp>
+    <!-- The scripts dev/package and doudou pass the commit. Other builds do not, so that a new commit alone rebuilds no jar. -->
+    <doudou.commit>unknown</doudou.commit>
 
     <amqp-client.version>5.37.0</amqp-client.version>
     <brotli4j.version>1.23.0</brotli4j.version>
@@ -714,6 +716,12 @@
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
+      <!-- Every jar names its build, so that a program notices jars of two releases. -->
+      <resource>
+        <directory>${project.basedir}/../../dev/stamp</directory>
+        <filtering>true</filtering>
+        <targetPath>META-INF/doudou</targetPath>
+      </resource>
     </resources>
     <pluginManagement>
       <plugins>
@@ -824,9 +832,9 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>${doudou.test.jvm} @{argLine}</argLine>
             <properties>
-              <!-- A test that hangs fails, and tells where; the longest ones take ten minutes. -->
+              <!-- A test that hangs fails, and tells where; one that needs longer has its own @Timeout. -->
               <configurationParameters>
-                junit.jupiter.execution.timeout.default=15 m
+                junit.jupiter.execution.timeout.default=2 m
                 junit.jupiter.execution.timeout.threaddump.enabled=true
               </configurationParameters>
             </properties>
@@ -835,6 +843,16 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+              <manifestEntries>
+                <Implementation-Build>${doudou.commit}</Implementation-Build>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

@@ -7,13 +7,13 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-reactor</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>doudou-cli</artifactId>
   <name>Doudou command line</name>
-  <description>The commands svc, cluster, demo and version.</description>
+  <description>The command doudou: creates, runs, upgrades, ships and inspects projects.</description>
 
   <properties>
     <!-- Each young collection copies a running compilation, so tests take less time with fewer of them. -->
@@ -141,15 +141,6 @@
 
   <build>
     <finalName>doudou-cli</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>src/main/filtered</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <!--
         No Java module: directory-watcher has no module name, and the program finds its installation by its class path.

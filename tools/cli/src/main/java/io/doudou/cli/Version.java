@@ -32,7 +32,7 @@ final class Version implements Runnable {
     /** The version of this program, which is that of the libraries. */
     static String number() {
         var properties = new Properties();
-        try (var in = Version.class.getResourceAsStream("version.properties")) {
+        try (var in = Version.class.getResourceAsStream("/META-INF/doudou/release.properties")) {
             properties.load(Objects.requireNonNull(in));
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
