@@ -3,7 +3,8 @@
  * {@link io.doudou.api.Spi} for plugins, and {@link io.doudou.api.Internal} for generated code and
  * other modules. A nested type has the mark of the type around it.
  *
- * <p>The marks are kept in sources and Javadoc only, so they add nothing to a program's class path.
+ * <p>These marks are kept in sources and Javadoc only. {@link io.doudou.api.Experimental} stands
+ * beside one of them on new API that may still change.
  */
 @NullMarked
 package io.doudou.api;

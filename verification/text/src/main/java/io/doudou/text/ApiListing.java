@@ -1,10 +1,11 @@
 package io.doudou.text;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The checked-in listing of the API, which shows each addition in a diff and refuses changes that
@@ -53,58 +54,92 @@ public final class ApiListing {
 
     /** The reasons why this listing may not replace an earlier one, each with what to do. */
     List<String> objections(String earlier) {
-        var found = new ArrayList<String>();
-        for (var type : types) {
-            if (type.marks().size() != 1) {
-                found.add(
-                        type.name()
-                                + " needs exactly one of @Api, @Spi and @Internal (package"
-                                + " io.doudou.api).");
-            }
-        }
         var before = Entry.in(earlier);
         var now = Entry.in(text());
-        before.stream()
+        return Stream.of(unmarked(), lost(before, now), newAbstract(before, now), exposed(now))
+                .flatMap(found -> found)
+                .toList();
+    }
+
+    private Stream<String> unmarked() {
+        return types.stream()
+                .filter(type -> type.marks().size() != 1)
+                .map(
+                        type ->
+                                type.name()
+                                        + " needs exactly one of @Api, @Spi and @Internal (package"
+                                        + " io.doudou.api).");
+    }
+
+    private static Stream<String> lost(Set<Entry> before, Set<Entry> now) {
+        return before.stream()
+                .filter(entry -> !entry.isExperimental())
                 .filter(entry -> !now.contains(entry) && !now.contains(entry.implemented()))
-                .forEach(
+                .map(
                         entry ->
-                                found.add(
-                                        entry
-                                                + " was removed or changed. Keep it and deprecate"
-                                                + " it. If it was never released, delete its line"
-                                                + " from "
-                                                + FILE
-                                                + "."));
-        var known = before.stream().map(Entry::type).collect(Collectors.toSet());
-        now.stream()
-                .filter(
+                                entry
+                                        + (now.contains(entry.experimental())
+                                                ? " cannot become experimental. Remove the mark."
+                                                : " was removed or changed. Keep it and deprecate"
+                                                      + " it.")
+                                        + " If it was never released, delete its line from "
+                                        + FILE
+                                        + ".");
+    }
+
+    /** An experimental method without a body breaks the implementations of a stable type, too. */
+    private static Stream<String> newAbstract(Set<Entry> before, Set<Entry> now) {
+        var stable =
+                before.stream()
+                        .filter(entry -> !entry.isExperimental())
+                        .map(Entry::type)
+                        .collect(Collectors.toSet());
+        return now.stream()
+                .filter(entry -> entry.isAbstractMethod() && stable.contains(entry.type()))
+                .filter(entry -> !before.contains(entry) && !before.contains(entry.experimental()))
+                .map(
                         entry ->
-                                entry.isAbstractMethod()
-                                        && known.contains(entry.type())
-                                        && !before.contains(entry))
-                .forEach(
-                        entry ->
-                                found.add(
-                                        entry
-                                                + " breaks existing implementations. Give it a"
-                                                + " default. If the type was never released or is"
-                                                + " sealed, add the line to "
-                                                + FILE
-                                                + "."));
-        return found;
+                                entry
+                                        + " breaks existing implementations. Give it a default. If"
+                                        + " the type was never released or is sealed, add the line"
+                                        + " to "
+                                        + FILE
+                                        + ".");
+    }
+
+    /** A stable member would promise the experimental types that it names. */
+    private Stream<String> exposed(Set<Entry> now) {
+        return types.stream()
+                .filter(type -> type.declaration().endsWith(Declarations.EXPERIMENTAL))
+                .flatMap(
+                        type ->
+                                now.stream()
+                                        .filter(
+                                                entry ->
+                                                        !entry.isExperimental()
+                                                                && entry.names(type.name()))
+                                        .map(
+                                                entry ->
+                                                        entry
+                                                                + " names the experimental "
+                                                                + type.name()
+                                                                + ". Mark it, too."));
     }
 
     /** One line of a listing, without the mark and the deprecation, which may change. */
-    private record Entry(String type, String declaration) {
+    private record Entry(String type, String declaration, boolean isExperimental) {
 
         private static final String ABSTRACT = "abstract ";
 
         static Set<Entry> in(String listing) {
             var entries = new LinkedHashSet<Entry>();
             var type = "";
-            for (var line : listing.replace(Declarations.DEPRECATED, "").lines().toList()) {
+            boolean isExperimentalType = false;
+            for (var marked : listing.replace(Declarations.DEPRECATED, "").lines().toList()) {
+                var line = marked.replace(Declarations.EXPERIMENTAL, "");
+                boolean isMarked = !line.equals(marked);
                 if (line.startsWith(INDENT)) {
-                    entries.add(new Entry(type, line.strip()));
+                    entries.add(new Entry(type, line.strip(), isMarked || isExperimentalType));
                 } else if (!line.isBlank() && !line.startsWith("#")) {
                     var words = line.split(" ", 3);
                     if (words.length < 3) {
@@ -112,10 +147,25 @@ public final class ApiListing {
                                 FILE + " has a line that is neither a type nor a member: " + line);
                     }
                     type = words[1];
-                    entries.add(new Entry(type, words[2]));
+                    isExperimentalType = isMarked;
+                    entries.add(new Entry(type, words[2], isMarked));
                 }
             }
             return entries;
+        }
+
+        /** Types of the same package stand in a line without their package. */
+        boolean names(String other) {
+            var otherPackage = other.replaceFirst("\\.[A-Z].*", "");
+            var name =
+                    type.replaceFirst("\\.[A-Z].*", "").equals(otherPackage)
+                            ? other.substring(other.lastIndexOf('.') + 1)
+                            : other;
+            return Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(declaration).find();
+        }
+
+        Entry experimental() {
+            return new Entry(type, declaration, true);
         }
 
         boolean isAbstractMethod() {
@@ -123,7 +173,7 @@ public final class ApiListing {
         }
 
         Entry implemented() {
-            return new Entry(type, declaration.replace(ABSTRACT, ""));
+            return new Entry(type, declaration.replace(ABSTRACT, ""), isExperimental);
         }
 
         @Override

@@ -28,6 +28,7 @@ import javax.lang.model.element.Modifier;
 final class Declarations {
 
     static final String DEPRECATED = " // deprecated";
+    static final String EXPERIMENTAL = " // experimental";
 
     private static final Set<String> MARKS = Set.of("@Api", "@Spi", "@Internal");
     private static final Set<Modifier> SHOWN =
@@ -58,18 +59,26 @@ final class Declarations {
     Stream<ExportedType> exported(ClassTree type) {
         var marks = annotations(type.getModifiers()).filter(MARKS::contains).toList();
         return isVisible(type.getModifiers())
-                ? withNested(type, packageName, marks)
+                ? withNested(type, packageName, marks, false)
                 : Stream.empty();
     }
 
-    private Stream<ExportedType> withNested(ClassTree type, String outer, List<String> marks) {
+    private Stream<ExportedType> withNested(
+            ClassTree type, String outer, List<String> marks, boolean isInExperimental) {
         var name = outer + "." + type.getSimpleName();
+        boolean isExperimental = isInExperimental || has(type.getModifiers(), "@Experimental");
         var nested =
                 membersOf(type, ClassTree.class)
                         .filter(inner -> isVisible(type, inner.getModifiers()))
-                        .flatMap(inner -> withNested(inner, name, marks));
+                        .flatMap(inner -> withNested(inner, name, marks, isExperimental));
         return Stream.concat(
-                Stream.of(new ExportedType(marks, name, declaration(type), members(type))), nested);
+                Stream.of(
+                        new ExportedType(
+                                marks,
+                                name,
+                                declaration(type) + (isExperimental ? EXPERIMENTAL : ""),
+                                members(type))),
+                nested);
     }
 
     private String declaration(ClassTree type) {
@@ -104,7 +113,7 @@ final class Declarations {
                                         + text(field.getType())
                                         + " "
                                         + field.getName()
-                                        + deprecation(field.getModifiers()))
+                                        + notes(field.getModifiers()))
                 .forEach(lines::add);
         membersOf(type, MethodTree.class)
                 .filter(method -> isVisible(type, method.getModifiers()))
@@ -157,7 +166,7 @@ final class Declarations {
                 + name
                 + parameters(method.getParameters())
                 + (thrown.isEmpty() ? "" : " throws " + thrown)
-                + deprecation(method.getModifiers());
+                + notes(method.getModifiers());
     }
 
     private String parameters(List<? extends VariableTree> parameters) {
@@ -189,8 +198,16 @@ final class Declarations {
                 .collect(joining());
     }
 
+    private static String notes(ModifiersTree member) {
+        return deprecation(member) + (has(member, "@Experimental") ? EXPERIMENTAL : "");
+    }
+
     private static String deprecation(ModifiersTree modifiers) {
-        return annotations(modifiers).anyMatch("@Deprecated"::equals) ? DEPRECATED : "";
+        return has(modifiers, "@Deprecated") ? DEPRECATED : "";
+    }
+
+    private static boolean has(ModifiersTree modifiers, String annotation) {
+        return annotations(modifiers).anyMatch(annotation::equals);
     }
 
     private static Stream<String> annotations(ModifiersTree modifiers) {

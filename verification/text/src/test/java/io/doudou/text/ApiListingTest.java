@@ -93,6 +93,46 @@ class ApiListingTest {
                 .isEmpty();
     }
 
+    @Test
+    void experimentalMembersMayChangeGoOrBecomeStable() {
+        var before =
+                "@Experimental default void pay(int cents) {} @Experimental default void ship() {}";
+
+        assertThat(objections(before, "@Experimental default void pay(long cents) {}")).isEmpty();
+        assertThat(objections(before, "default void ship() {}")).isEmpty();
+    }
+
+    @Test
+    void everythingInAnExperimentalTypeMayChange() {
+        var before = "@Experimental interface Line { int count(); enum Kind { GIFT } }";
+
+        assertThat(objections(before, "@Experimental interface Line { long sum(); }")).isEmpty();
+    }
+
+    @Test
+    void releasedApiCannotBecomeExperimental() {
+        assertThat(objections("int count();", "@Experimental int count();"))
+                .anyMatch(it -> it.contains("int count() cannot become experimental"));
+        assertThat(objections("enum Kind { GIFT }", "@Experimental enum Kind { GIFT }"))
+                .anyMatch(it -> it.contains("Kind GIFT cannot become experimental"));
+    }
+
+    @Test
+    void theMarkExcusesNoAbstractMethodInAStableType() {
+        assertThat(objections("", "@Experimental int count();"))
+                .singleElement()
+                .asString()
+                .contains("breaks existing implementations");
+    }
+
+    @Test
+    void aStableMemberCannotNameAnExperimentalType() {
+        assertThat(objections("", "@Experimental enum Kind {} default void pay(Kind kind) {}"))
+                .containsExactly(
+                        "shop.Order: void pay(Kind) names the experimental shop.Order.Kind. Mark"
+                            + " it, too.");
+    }
+
     private List<String> objections(String before, String after) {
         var earlier = listing("@Spi public interface Order {" + before + "}").text();
         return listing("@Api public interface Order {" + after + "}").objections(earlier);
