@@ -39,6 +39,11 @@ module io.doudou.core {
             io.doudou.zookeeper;
     exports io.doudou.protocol;
     exports io.doudou.registry;
+    exports io.doudou.release to
+            io.doudou.app,
+            io.doudou.generator,
+            io.doudou.gossip,
+            io.doudou.management;
     exports io.doudou.selector;
     exports io.doudou.service;
     exports io.doudou.stream;

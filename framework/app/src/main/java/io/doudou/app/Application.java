@@ -145,6 +145,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      * @throws IllegalArgumentException when an option has the name of another one
      */
     public static Application from(String[] arguments, Option<?>... programOptions) {
+        Launch.requireOneRelease();
         var plugins = Plugins.find(programOptions);
         var launch = Launch.of(arguments, plugins);
         try {

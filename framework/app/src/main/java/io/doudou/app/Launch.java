@@ -7,6 +7,7 @@ import io.doudou.http.Route;
 import io.doudou.option.Settings;
 import io.doudou.process.ExitGuard;
 import io.doudou.process.Signals;
+import io.doudou.release.Release;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,14 @@ record Launch(Settings settings, @Nullable Logging logging) {
 
     /** The idle timeout of nginx and of the load balancers of AWS. */
     private static final Duration BALANCER_IDLE_TIMEOUT = Duration.ofSeconds(60);
+
+    /** Ends the process if it has jars of several releases. */
+    static void requireOneRelease() {
+        var conflict = MixedReleases.conflict();
+        if (conflict.isPresent()) {
+            throw exitWithErrors(List.of(conflict.get()));
+        }
+    }
 
     /** Reads the settings and starts logging; ends the process when a setting is wrong. */
     static Launch of(String[] arguments, Plugins plugins) {
@@ -104,10 +113,11 @@ record Launch(Settings settings, @Nullable Logging logging) {
             logging.print(text.routes(isNode ? withoutManagement(routes) : routes, root));
             LOG.log(
                     Level.INFO,
-                    "listening on {0}{1}, started in {2} ms",
+                    "listening on {0}{1}, started in {2} ms with Doudou {3}",
                     address,
                     root,
-                    sinceProcessStart().toMillis());
+                    sinceProcessStart().toMillis(),
+                    Release.CURRENT);
             routes.stream()
                     .filter(route -> route.name().equals(DOCUMENTATION))
                     .findFirst()

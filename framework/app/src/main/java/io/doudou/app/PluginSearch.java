@@ -43,6 +43,7 @@ record PluginSearch(List<Plugin> found, boolean isIncomplete) {
                     "io.doudou.rabbitmq.RabbitmqTransportPlugin",
                     "io.doudou.redis.RedisBrokerPlugin",
                     "io.doudou.redis.RedisRegistryPlugin",
+                    "io.doudou.release.ReleaseCheck",
                     "io.doudou.websocket.WebSocketPlugin",
                     "io.doudou.zookeeper.ZooKeeperPlugin");
 

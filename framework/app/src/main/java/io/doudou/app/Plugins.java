@@ -63,8 +63,13 @@ record Plugins(
      * Finds all plugins.
      *
      * @throws IllegalArgumentException when an option of the program has the name of another one
+     * @throws IllegalStateException when there are jars of several releases
      */
     static Plugins find(Option<?>... programOptions) {
+        var conflict = MixedReleases.conflict();
+        if (conflict.isPresent()) {
+            throw new IllegalStateException(conflict.get());
+        }
         var search = PluginSearch.in(loader(), PluginSearch.BUILT_IN);
         var extensions =
                 ServiceLoader.load(Extension.class, Extension.class.getClassLoader()).stream()

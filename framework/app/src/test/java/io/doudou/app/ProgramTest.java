@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.release.Release;
+
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +81,8 @@ class ProgramTest {
                           GetStuck    GET     /stuck
                           GetEntered  GET     /entered
                         """)
-                .containsPattern("INFO  Application: listening on http://\\S+, started in \\d+ ms");
+                .containsPattern("INFO  Application: listening on http://\\S+, started in \\d+ ms")
+                .contains(" ms with Doudou " + Release.CURRENT);
         assertThat(seen.toString().lines().filter(line -> line.contains(" INFO "))).hasSize(1);
         process.destroy();
         assertThat(process.waitFor()).isZero();

@@ -43,6 +43,7 @@ record ProjectModule(
                             "plugin",
                             "protocol",
                             "registry",
+                            "release",
                             "selector",
                             "service",
                             "stream",
@@ -53,11 +54,15 @@ record ProjectModule(
 
     static final ProjectModule GOSSIP = onCore("gossip");
 
-    /** The generator knows only the codecs of {@code core}. */
+    /** The generator knows only the codecs of {@code core}, and its release. */
     static final ProjectModule GENERATOR =
             alone("generator")
                     .on("protobuf")
-                    .with("io.doudou.codec", "com.palantir.javapoet", "com.sun.source");
+                    .with(
+                            "io.doudou.codec",
+                            "io.doudou.release",
+                            "com.palantir.javapoet",
+                            "com.sun.source");
 
     static final ProjectModule CLI =
             onCore("cli")

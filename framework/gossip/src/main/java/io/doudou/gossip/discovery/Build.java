@@ -1,5 +1,7 @@
 package io.doudou.gossip.discovery;
 
+import io.doudou.release.Release;
+
 /**
  * Build information of a member's program, shown to operators; any part may be empty.
  *
@@ -15,11 +17,14 @@ record Build(String runtime, String framework, String user, String time) {
 
     static final Build UNKNOWN = new Build("", "", "", "");
 
-    /** The build of this process, from the JVM and this library's manifest. */
+    /** The build of this process, from the JVM and this library. */
     static Build current() {
-        var version = Build.class.getPackage().getImplementationVersion();
         var runtime = JAVA + Runtime.version().feature() + "." + Runtime.version().interim();
-        return new Build(
-                runtime + "." + Runtime.version().update(), version == null ? "" : version, "", "");
+        return new Build(runtime + "." + Runtime.version().update(), Release.CURRENT.id(), "", "");
+    }
+
+    /** A copy that takes less of the limited metadata. */
+    Build withoutFramework() {
+        return new Build(runtime, "", user, time);
     }
 }

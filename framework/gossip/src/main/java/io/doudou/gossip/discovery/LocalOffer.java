@@ -77,16 +77,20 @@ final class LocalOffer {
     private void fit(long revision) {
         var services = services();
         var named = named(services);
-        var offers =
+        var least = named.withOffer(new Offer(List.of(), revision));
+        var candidates =
                 List.of(
-                        new Offer(services, 0),
-                        new Offer(reduce(services, LocalOffer::withoutEndpoints), revision),
-                        new Offer(reduce(services, LocalOffer::bare), revision),
-                        new Offer(reduce(first(services), LocalOffer::bare), revision),
-                        new Offer(List.of(), revision));
+                        named.withOffer(new Offer(services, 0)),
+                        named.withOffer(
+                                new Offer(
+                                        reduce(services, LocalOffer::withoutEndpoints), revision)),
+                        named.withOffer(new Offer(reduce(services, LocalOffer::bare), revision)),
+                        named.withOffer(
+                                new Offer(reduce(first(services), LocalOffer::bare), revision)),
+                        least,
+                        least.withBuild(least.build().withoutFramework()));
         int bytes = 0;
-        for (var offer : offers) {
-            var candidate = named.withOffer(offer);
+        for (var candidate : candidates) {
             bytes = candidate.json(host).length;
             if (bytes <= META_BYTES_MAX) {
                 meta = candidate;

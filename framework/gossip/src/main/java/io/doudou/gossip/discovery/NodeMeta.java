@@ -59,6 +59,11 @@ record NodeMeta(
         return new NodeMeta(service, routeRootPath, port, registeredAt, build, weight, other);
     }
 
+    /** A copy with other build information. */
+    NodeMeta withBuild(Build other) {
+        return new NodeMeta(service, routeRootPath, port, registeredAt, other, weight, offer);
+    }
+
     /** The base URL with this advertised host; IPv6 as in RFC 3986, 3.2.2. */
     String baseUrl(String host) {
         var literal = host.indexOf(':') >= 0 ? "[" + host + "]" : host;

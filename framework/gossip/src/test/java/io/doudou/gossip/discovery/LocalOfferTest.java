@@ -29,6 +29,21 @@ class LocalOfferTest {
     }
 
     @Test
+    void theVersionOfDoudouIsLeftOutWhereOnlyItWouldNotFit() {
+        var build = new Build("", "0.2.0-alpha-1800-g1a2b3c4d", "", "");
+        var withVersion = new LocalOffer("10.0.0.5", NOTHING.withBuild(build));
+        var address = "http://10.0.0.5:6060/";
+        var tight = service("s", address + "p".repeat(300), 0);
+        offer.add(tight, 1);
+        int free = LocalOffer.META_BYTES_MAX - offer.json().length;
+
+        withVersion.add(service("s", address + "p".repeat(300 + free), 0), 1);
+
+        assertThat(withVersion.json().length).isLessThanOrEqualTo(LocalOffer.META_BYTES_MAX);
+        assertThat(withVersion.meta().build().framework()).isEmpty();
+    }
+
+    @Test
     void goNodesReadTheFirstServiceThatHasABaseUrl() {
         var subscription = service("a.broker", "10.0.0.5:6060", 0);
         offer.add(subscription, 1);

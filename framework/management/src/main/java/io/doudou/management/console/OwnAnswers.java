@@ -5,6 +5,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Surface;
 import io.doudou.management.recording.Recording;
 import io.doudou.registry.Node;
+import io.doudou.release.Release;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Answers a question for this node alone. The caller has checked the rights. Thread-safe. */
@@ -80,7 +80,6 @@ final class OwnAnswers {
                 (name, version) ->
                         services.add(Json.object().put("name", name).put("version", version)));
         var metadata = registered().map(Node::metadata).orElse(Map.of());
-        var framework = OwnAnswers.class.getPackage().getImplementationVersion();
         return Json.object()
                 .put("node", node())
                 .put("instance", tickets.instance())
@@ -90,7 +89,7 @@ final class OwnAnswers {
                 .put("gateway", "true".equals(metadata.get("gateway")))
                 .put("recording", recording.isOn())
                 .put("runtime", "java " + System.getProperty("java.version"))
-                .putIfNotEmpty("framework", Objects.requireNonNullElse(framework, ""));
+                .put("framework", Release.CURRENT.id());
     }
 
     private Json content(Question question) throws Exception {

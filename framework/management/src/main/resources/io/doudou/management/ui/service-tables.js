@@ -28,6 +28,7 @@ export function nodes({ name, nodes = [] }) {
     { title: "Health", cell: health },
     { title: "Version", cell: ({ version }) => version },
     { title: "Also serves", cell: ({ services }) => listed(services?.filter((each) => each !== name).map(serviceLink)) },
+    { title: "Doudou", type: "tight", cell: ({ framework }) => framework },
     { title: "Runtime", type: "minor", cell: ({ runtime }) => runtime },
     { title: "Uptime", type: "tight", cell: ({ uptimeSeconds }) => uptimeSeconds !== undefined && period(uptimeSeconds) },
     { title: "Log level", type: "minor", cell: ({ logLevel }) => logLevel?.level },

@@ -1,0 +1,42 @@
+package io.doudou.release;
+
+/**
+ * The rules that would break programs which worked with an earlier release. The property {@code
+ * doudou.defaults} names the release whose defaults a project has. A project that breaks a later
+ * rule gets a warning, and any other an error.
+ *
+ * <p>A new rule names the release that is being prepared, and gets a row in the manual's page on
+ * upgrades. {@code doudou upgrade} prints its summary.
+ */
+public enum StricterRule {
+    UNAPPLIED_TABLE_ATTRIBUTES(
+            "0.2.0",
+            "attributes of @Table, @Column and the like that do not reach the table, such as length"
+                    + " on an enum or strategy = SEQUENCE");
+
+    /** The name of the property in a POM, and of the compiler's option. */
+    public static final String PROPERTY = "doudou.defaults";
+
+    private final String since;
+    private final String summary;
+
+    StricterRule(String since, String summary) {
+        this.since = since;
+        this.summary = summary;
+    }
+
+    /** The first release whose defaults have this rule. */
+    public ReleaseNumber since() {
+        return ReleaseNumber.of(since).orElseThrow();
+    }
+
+    /** What the rule refuses. */
+    public String summary() {
+        return summary;
+    }
+
+    /** Whether breaking the rule is an error in a project with these defaults. */
+    public boolean binds(ReleaseNumber defaults) {
+        return !since().isAfter(defaults);
+    }
+}
