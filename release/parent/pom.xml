@@ -24,6 +24,8 @@
 
   <properties>
     <doudou.version>0.2.0-SNAPSHOT</doudou.version>
+    <!-- The release whose defaults the project has. "doudou svc init" sets it, and "doudou upgrade" raises it. -->
+    <doudou.defaults>0.1.0</doudou.defaults>
     <!-- The class with the main method. A module without one is a library. -->
     <doudou.main />
     <maven.compiler.release>25</maven.compiler.release>
@@ -51,6 +53,31 @@
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <!-- Copying the libraries would leave the jars of an earlier release beside them. -->
+            <execution>
+              <id>earlier-libraries</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <skip>${doudou.library}</skip>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets combine.self="override">
+                  <fileset>
+                    <directory>${project.build.directory}/lib</directory>
+                    <includes>
+                      <include>doudou-*.*.*.jar</include>
+                    </includes>
+                    <excludes>
+                      <exclude>doudou*-${doudou.version}.jar</exclude>
+                    </excludes>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -85,13 +112,16 @@
             </annotationProcessorPaths>
           </configuration>
           <!--
-            Again for each execution: the paths of a project's configuration, such as Lombok's, take the place of those
-            above, and are joined to these.
+            For each execution, because the arguments and paths of a project's configuration, such as Lombok's, take the
+            place of those above, and are joined to these.
           -->
           <executions>
             <execution>
               <id>default-compile</id>
               <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Adoudou.defaults=${doudou.defaults}</arg>
+                </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
                   <path>
                     <groupId>io.doudou</groupId>
@@ -104,6 +134,9 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Adoudou.defaults=${doudou.defaults}</arg>
+                </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
                   <path>
                     <groupId>io.doudou</groupId>
@@ -136,6 +169,9 @@
                 <addClasspath>${doudou.runnable}</addClasspath>
                 <classpathPrefix>lib/</classpathPrefix>
               </manifest>
+              <manifestEntries>
+                <Doudou-Version>${doudou.version}</Doudou-Version>
+              </manifestEntries>
               <!--
                 No Enable-Native-Access: with it Netty takes memory from the C library, and preparing those calls is an
                 eighth of what a start costs. A service that has native libraries of its own adds the entry.
@@ -157,6 +193,9 @@
                 <skip>${doudou.library}</skip>
                 <includeScope>runtime</includeScope>
                 <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                <!-- The date of a jar says nothing about its content. -->
+                <overWriteReleases>true</overWriteReleases>
+                <overWriteSnapshots>true</overWriteSnapshots>
               </configuration>
             </execution>
           </executions>
@@ -222,6 +261,9 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

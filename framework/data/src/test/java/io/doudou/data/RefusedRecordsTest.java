@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -88,6 +89,42 @@ class RefusedRecordsTest {
                         + (component == null ? "" : ", " + component)
                         + ") {}";
         assertThat(errors(record)).anyMatch(error -> error.contains(attribute + " is not applied"));
+        assertThat(diagnostics(record, "", Diagnostic.Kind.ERROR)).isEmpty();
+        assertThat(diagnostics(record, "", Diagnostic.Kind.WARNING))
+                .as("the warnings of a project that names no defaults")
+                .anyMatch(warning -> warning.contains(attribute + " is not applied"));
+    }
+
+    @Test
+    void aProjectWithEarlierDefaultsGetsItsTableWithoutWhatIsNotApplied() throws IOException {
+        var record =
+                """
+                @Table record Old(
+                    @Id long id,
+                    @Column(options = "default 0 unique") int a,
+                    @Column(secondPrecision = 3) java.time.Instant b,
+                    @ManyToOne(targetEntity = Old.class) @JoinColumn(name = "up_id", referencedColumnName = "missing",
+                        foreignKey = @ForeignKey(options = "not valid")) long up) {}
+                """;
+
+        assertThat(diagnostics(record, "0.1.0", Diagnostic.Kind.WARNING))
+                .hasSize(5)
+                .allMatch(warning -> warning.endsWith("(an error from doudou.defaults 0.2.0 on)"));
+        assertThat(output.resolve("sample/OldDao.class")).exists();
+        assertThat(output.resolve("sample/Old.table.json"))
+                .content()
+                .doesNotContain("default 0", "not valid", "missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"99.0.0", "latest"})
+    void defaultsThatTheCompilerDoesNotKnowAreRefused(String defaults) throws IOException {
+        assertThat(
+                        diagnostics(
+                                "@Table record Fine(@Id long id) {}",
+                                defaults,
+                                Diagnostic.Kind.ERROR))
+                .anyMatch(error -> error.startsWith("doudou.defaults must be a release of Doudou"));
     }
 
     @Test
@@ -107,6 +144,11 @@ class RefusedRecordsTest {
     }
 
     private List<String> errors(String type) throws IOException {
+        return diagnostics(type, "0.2.0", Diagnostic.Kind.ERROR);
+    }
+
+    private List<String> diagnostics(String type, String defaults, Diagnostic.Kind kind)
+            throws IOException {
         var name = type.replaceAll("(?s).*?(?:record|class) (\\w+).*", "$1");
         var source =
                 SimpleJavaFileObject.forSource(
@@ -116,7 +158,13 @@ class RefusedRecordsTest {
         var javac = ToolProvider.getSystemJavaCompiler();
         try (var files = javac.getStandardFileManager(found, Locale.ENGLISH, null)) {
             var classPath = System.getProperty("java.class.path");
-            var options = List.of("-d", output.toString(), "-classpath", classPath);
+            var options =
+                    List.of(
+                            "-d",
+                            output.toString(),
+                            "-classpath",
+                            classPath,
+                            "-Adoudou.defaults=" + defaults);
             var task =
                     javac.getTask(
                             Writer.nullWriter(), files, found, options, null, List.of(source));
@@ -124,7 +172,7 @@ class RefusedRecordsTest {
             task.call();
         }
         return found.getDiagnostics().stream()
-                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .filter(each -> each.getKind() == kind)
                 .map(each -> each.getMessage(Locale.ENGLISH))
                 .toList();
     }

@@ -228,6 +228,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (defers(reader, type, isLastRound)) {
             return;
         }
+        warn(reader.tolerated(), type);
         reader.problems().forEach(problem -> report(problem, type));
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
             writeSources(javaWriter(type).write(table), type);
@@ -246,13 +247,18 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     /** Reports warnings and errors; returns whether code can be generated. */
     private boolean reportAll(ModelReader reader, List<Problem> violations, TypeElement type) {
-        if (!UncheckedResults.isSuppressed(type)) {
-            reader.warnings().forEach(warning -> report(Diagnostic.Kind.WARNING, warning, type));
-        }
+        warn(reader.warnings(), type);
+        warn(reader.tolerated(), type);
         reader.problems().forEach(problem -> report(problem, type));
         violations.forEach(problem -> report(problem, type));
         // If no processor generates the missing type, the compiler itself reports it.
         return reader.problems().isEmpty() && violations.isEmpty() && !reader.isUnresolved();
+    }
+
+    private void warn(List<Problem> warnings, TypeElement type) {
+        if (!UncheckedResults.isSuppressed(type)) {
+            warnings.forEach(warning -> report(Diagnostic.Kind.WARNING, warning, type));
+        }
     }
 
     /** Assigns the saved field numbers; empty after reporting a conflict or an unreadable file. */

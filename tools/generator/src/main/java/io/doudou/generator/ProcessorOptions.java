@@ -1,6 +1,11 @@
 package io.doudou.generator;
 
 import io.doudou.generator.model.Options;
+import io.doudou.release.Release;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +24,15 @@ final class ProcessorOptions {
     static final String SERVICE_VERSION = "doudou.serviceVersion";
 
     static final Set<String> NAMES =
-            Set.of(ROUTE_PATTERN, CASE, OMIT_EMPTY, LONGS, STRICT, JSON, SERVICE_VERSION);
+            Set.of(
+                    ROUTE_PATTERN,
+                    CASE,
+                    OMIT_EMPTY,
+                    LONGS,
+                    STRICT,
+                    JSON,
+                    SERVICE_VERSION,
+                    StricterRule.PROPERTY);
 
     private ProcessorOptions() {}
 
@@ -44,7 +57,22 @@ final class ProcessorOptions {
                 choice(given, LONGS, Map.of("number", false, "text", true), "number"),
                 choice(given, STRICT, Map.of("false", false, "true", true), "false"),
                 choice(given, JSON, Map.of("exact", false, "tolerant", true), "exact"),
-                version(given.getOrDefault(SERVICE_VERSION, Options.NONE.version())));
+                version(given.getOrDefault(SERVICE_VERSION, Options.NONE.version())),
+                defaults(given.get(StricterRule.PROPERTY)));
+    }
+
+    private static ReleaseNumber defaults(@Nullable String given) {
+        if (given == null || given.isBlank()) {
+            return Options.NONE.defaults();
+        }
+        var defaults = ReleaseNumber.of(given.strip());
+        var own = ReleaseNumber.current();
+        if (defaults.isEmpty() || own.filter(defaults.get()::isAfter).isPresent()) {
+            throw new IllegalArgumentException(
+                    "%s must be a release of Doudou up to %s, which compiles this project, but is %s"
+                            .formatted(StricterRule.PROPERTY, Release.CURRENT.version(), given));
+        }
+        return defaults.get();
     }
 
     /** A build that has no version passes an empty one. */

@@ -1,5 +1,7 @@
 package io.doudou.generator.model;
 
+import io.doudou.release.ReleaseNumber;
+
 /**
  * The values of the processor options.
  *
@@ -11,6 +13,7 @@ package io.doudou.generator.model;
  * @param strict {@code doudou.strict}: unknown parameters and members are rejected
  * @param tolerant {@code doudou.json}: JSON is read as Jackson does by default
  * @param version {@code doudou.serviceVersion}: the version in the OpenAPI documents
+ * @param defaults {@code doudou.defaults}: the release whose rules are errors
  */
 public record Options(
         Paths paths,
@@ -19,10 +22,19 @@ public record Options(
         boolean longsAsText,
         boolean strict,
         boolean tolerant,
-        String version) {
+        String version,
+        ReleaseNumber defaults) {
 
     public static final Options NONE =
-            new Options(Paths.SPLIT, Names.CAMEL, false, false, false, false, "1.0.0");
+            new Options(
+                    Paths.SPLIT,
+                    Names.CAMEL,
+                    false,
+                    false,
+                    false,
+                    false,
+                    "1.0.0",
+                    ReleaseNumber.FIRST);
 
     /** How a method's name becomes a path. */
     public enum Paths {

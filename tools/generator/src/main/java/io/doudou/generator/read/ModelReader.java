@@ -28,6 +28,11 @@ public abstract sealed class ModelReader permits ServiceReader, TableReader, Top
         return reading.problems().warnings();
     }
 
+    /** The warnings that would be errors if the project had the defaults of a later release. */
+    public List<Problem> tolerated() {
+        return reading.problems().tolerated();
+    }
+
     /** Whether a type was missing that another processor may write in this compilation. */
     public boolean isUnresolved() {
         return reading.problems().isUnresolved();

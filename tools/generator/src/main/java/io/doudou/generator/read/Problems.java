@@ -11,6 +11,7 @@ final class Problems {
 
     private final Set<Problem> list = new LinkedHashSet<>();
     private final Set<Problem> warnings = new LinkedHashSet<>();
+    private final Set<Problem> tolerated = new LinkedHashSet<>();
     private boolean unresolved;
 
     void add(Site site, String message) {
@@ -19,6 +20,15 @@ final class Problems {
 
     void warn(Site site, String message) {
         warnings.add(new Problem(site.origin(), site.prefix() + message));
+    }
+
+    /** A later release's rule is broken. */
+    void tolerate(Site site, String message) {
+        tolerated.add(new Problem(site.origin(), site.prefix() + message));
+    }
+
+    List<Problem> tolerated() {
+        return List.copyOf(tolerated);
     }
 
     List<Problem> warnings() {

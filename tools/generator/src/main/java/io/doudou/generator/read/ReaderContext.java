@@ -1,6 +1,7 @@
 package io.doudou.generator.read;
 
 import io.doudou.generator.model.Options;
+import io.doudou.release.StricterRule;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.util.Elements;
@@ -36,5 +37,15 @@ record ReaderContext(
 
     void reportError(Site site, String message) {
         problems.add(site, message);
+    }
+
+    /** Reports an error, or a warning if the project's defaults are older than the rule. */
+    void report(StricterRule rule, Site site, String message) {
+        if (rule.binds(options.defaults())) {
+            problems.add(site, message);
+        } else {
+            var note = " (an error from %s %s on)".formatted(StricterRule.PROPERTY, rule.since());
+            problems.tolerate(site, message + note);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.generator.read;
 
+import static io.doudou.release.StricterRule.UNAPPLIED_TABLE_ATTRIBUTES;
+
 import io.doudou.generator.model.Table;
 
 import java.util.ArrayList;
@@ -83,7 +85,7 @@ final class RuleReader {
                             column,
                             tableName(record),
                             referenced.isEmpty() ? keyOf(record) : referenced,
-                            options));
+                            SqlOptions.fitForeignKey(options) ? options : ""));
             join.ifPresent(each -> checkName(each, column, here));
         } else {
             context.reportError(
@@ -98,10 +100,12 @@ final class RuleReader {
     private String referenced(AnnotationMirror join, TypeElement record, Site here) {
         var name = (String) annotations.value(join, "referencedColumnName");
         if (!name.isEmpty() && !hasColumn(record, name, EMBEDDED_DEPTH_MAX)) {
-            context.reportError(
+            context.report(
+                    UNAPPLIED_TABLE_ATTRIBUTES,
                     here,
                     "%s has no column %s: correct referencedColumnName, or add the component"
                             .formatted(record.getSimpleName(), name));
+            return "";
         }
         return name;
     }
@@ -126,7 +130,8 @@ final class RuleReader {
     private void checkName(AnnotationMirror join, String column, Site here) {
         var name = (String) annotations.value(join, "name");
         if (!name.isEmpty() && !name.equals(column)) {
-            context.reportError(
+            context.report(
+                    UNAPPLIED_TABLE_ATTRIBUTES,
                     here,
                     "@JoinColumn does not name the column, which is %s: write @Column(name = \"%s\"),"
                                     .formatted(column, name)

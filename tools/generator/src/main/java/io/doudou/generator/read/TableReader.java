@@ -1,5 +1,7 @@
 package io.doudou.generator.read;
 
+import static io.doudou.release.StricterRule.UNAPPLIED_TABLE_ATTRIBUTES;
+
 import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
@@ -96,7 +98,7 @@ public final class TableReader extends ModelReader {
         PersistenceAdvice.on(type).forEach(message -> reading.reportError(site, message));
         new UnappliedAttributes(reading.annotations(), type)
                 .ofTable()
-                .forEach(message -> reading.reportError(site, message));
+                .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, site, message));
     }
 
     private String comment(TypeElement type) {
@@ -142,7 +144,7 @@ public final class TableReader extends ModelReader {
         var use = new TypeUse(read.type(), read.nullable(), List.of());
         new UnappliedAttributes(reading.annotations(), field)
                 .ofColumn(use)
-                .forEach(message -> reading.reportError(here, message));
+                .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, here, message));
         if (use.value().type() instanceof Type.Anything) {
             reading.reportError(
                     here,
@@ -165,8 +167,16 @@ public final class TableReader extends ModelReader {
                 use,
                 traits(field, use, attributes),
                 size(use, attributes),
-                attributes.sql(),
+                applied(attributes.sql(), use),
                 here.origin());
+    }
+
+    /** Without the options that were reported as not applied. */
+    private static Table.Sql applied(Table.Sql sql, TypeUse use) {
+        boolean contradictsType = use.nullable() && SqlOptions.forbidNull(sql.options());
+        return SqlOptions.fitColumn(sql.options()) && !contradictsType
+                ? sql
+                : new Table.Sql(sql.type(), "");
     }
 
     private void checkType(Element field, TypeUse use, ColumnAttributes attributes, Site here) {
@@ -184,7 +194,8 @@ public final class TableReader extends ModelReader {
         }
         int digits = attributes.secondPrecision();
         if (digits >= 0 && digits != SECOND_DIGITS && attributes.sql().type().isEmpty()) {
-            reading.reportError(
+            reading.report(
+                    UNAPPLIED_TABLE_ATTRIBUTES,
                     here,
                     "a time has microseconds unless its SQL type says otherwise: drop"
                             + " secondPrecision, or write columnDefinition = \"timestamp(%d)\""
