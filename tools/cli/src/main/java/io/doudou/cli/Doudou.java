@@ -3,17 +3,21 @@ package io.doudou.cli;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Shell.MissingProgram;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.upgrade.VersionNotice;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.util.Set;
 
 /**
  * The main class of the program {@code doudou}: parses the command line, runs the command, and
@@ -46,6 +50,21 @@ import java.io.StringWriter;
         optionListHeading = "Options%n",
         commandListHeading = "%nCommands%n")
 public final class Doudou implements Runnable {
+
+    /** The commands that build or change the project of the current folder. */
+    private static final Set<Class<?>> ON_PROJECT =
+            Set.of(
+                    Add.class,
+                    Crud.class,
+                    Ddl.class,
+                    Http.class,
+                    Migration.class,
+                    OpenApiClientCommand.class,
+                    Pack.class,
+                    Proto.class,
+                    Push.class,
+                    Run.class,
+                    Update.class);
 
     private final CommandContext context;
     private final Terminal terminal;
@@ -97,6 +116,7 @@ public final class Doudou implements Runnable {
                 .setColorScheme(colours)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
+                .setExecutionStrategy(root::execute)
                 .setParameterExceptionHandler((misuse, args) -> misused(terminal, misuse))
                 .setExecutionExceptionHandler((exception, _, _) -> root.failed(exception))
                 .execute(arguments);
@@ -143,6 +163,7 @@ public final class Doudou implements Runnable {
                         new CommandLine(new GatewayCommand(context))
                                 .setUnmatchedOptionsArePositionalParams(true))
                 .addSubcommand(new Add(context))
+                .addSubcommand(new Upgrade(context))
                 .addSubcommand(cluster)
                 .addSubcommand(events)
                 .addSubcommand(new Trace(context))
@@ -152,6 +173,16 @@ public final class Doudou implements Runnable {
                 .addSubcommand(new Completion(context))
                 .addSubcommand(new InstallLibraries())
                 .addSubcommand(new Version(context));
+    }
+
+    private int execute(ParseResult parsed) {
+        var commands = parsed.asCommandLineList();
+        if (ON_PROJECT.contains(commands.getLast().getCommand().getClass())
+                && commands.stream().noneMatch(CommandLine::isUsageHelpRequested)
+                && Files.isRegularFile(context.resolve("pom.xml"))) {
+            VersionNotice.print(context.folder(), Version.number(), terminal);
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.run.RunOptions;
 import io.doudou.cli.run.RunningSystem;
+import io.doudou.cli.upgrade.VersionNotice;
 
 import picocli.CommandLine.Option;
 
@@ -42,6 +43,7 @@ final class RunFolder {
     int run(CommandContext context, List<String> settings, boolean check) {
         var options = RunOptions.of(oneProcess, nodes, settings, context.environment());
         var terminal = context.terminal();
+        VersionNotice.print(context.folder(), Version.number(), terminal);
         try (var _ = ShutdownHook.ofThisThread();
                 var system =
                         new RunningSystem(

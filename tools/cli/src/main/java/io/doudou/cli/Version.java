@@ -1,16 +1,12 @@
 package io.doudou.cli;
 
 import io.doudou.cli.shell.Terminal;
+import io.doudou.release.Release;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Objects;
-import java.util.Properties;
-
-/** Prints the version of this program and of the JVM. */
+/** Prints the version and the commit of this program, and the version of the JVM. */
 @Command(name = "version", header = "Show the version.")
 final class Version implements Runnable {
 
@@ -26,18 +22,17 @@ final class Version implements Runnable {
     }
 
     private static String text() {
-        return "doudou " + number() + " (Java " + Runtime.version() + ")";
+        var commit = Release.CURRENT.commit();
+        return "doudou %s (%sJava %s)"
+                .formatted(
+                        number(),
+                        commit.isEmpty() ? "" : "commit " + commit + ", ",
+                        Runtime.version());
     }
 
     /** The version of this program, which is that of the libraries. */
     static String number() {
-        var properties = new Properties();
-        try (var in = Version.class.getResourceAsStream("/META-INF/doudou/release.properties")) {
-            properties.load(Objects.requireNonNull(in));
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
-        return properties.getProperty("version");
+        return Release.CURRENT.version();
     }
 
     /** The output of {@code doudou --version}. */

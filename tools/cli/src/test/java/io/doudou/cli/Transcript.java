@@ -101,6 +101,7 @@ final class Transcript implements AutoCloseable {
                 .lines()
                 .map(cluster::masked)
                 .map(line -> line.replace(start.toString(), "FOLDER"))
+                .map(line -> line.replaceAll("\\(commit \\S+, Java", "(Java"))
                 .map(line -> line.replaceAll("Java [\\d.+]+\\S*\\)", "Java 25)"))
                 .forEach(actual::add);
         if (run.status() != 0) {

@@ -1,5 +1,7 @@
 package io.doudou.cli.feature;
 
+import io.doudou.cli.edit.FileText;
+
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

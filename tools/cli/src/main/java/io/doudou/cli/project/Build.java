@@ -1,9 +1,12 @@
 package io.doudou.cli.project;
 
 import io.doudou.cli.shell.Terminal;
+import io.doudou.release.Release;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +24,10 @@ import java.util.stream.Stream;
 public final class Build {
 
     private static final String SERVICE_VERSION = "-Adoudou.serviceVersion=";
+    private static final String DEFAULTS = "-A" + StricterRule.PROPERTY + "=";
+
+    /** The content of a stamp: classes from the generator of another build are not current. */
+    private static final byte[] BUILDER = Release.CURRENT.id().getBytes(StandardCharsets.UTF_8);
 
     /**
      * Elements of a POM's build section that this class does not support: other processors, other
@@ -95,15 +102,25 @@ public final class Build {
 
     static boolean isCurrent(Module module) {
         try {
-            if (!Files.isRegularFile(module.stamp())) {
+            if (!FileTree.hasContent(module.stamp(), BUILDER)) {
                 return false;
             }
             var built = Files.getLastModifiedTime(module.stamp());
-            return isOlder(module.folder().resolve("pom.xml"), built)
+            return arePomsOlder(module, built)
                     && isOlder(module.folder().resolve("src/main"), built);
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    /** The POMs above a module choose its release of Doudou and the options of the compiler. */
+    private static boolean arePomsOlder(Module module, FileTime time) throws IOException {
+        for (var folder = module.folder(); folder != null; folder = folder.getParent()) {
+            if (!isOlder(folder.resolve("pom.xml"), time)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Checks folders, too, because the removal of a file changes only its folder. */
@@ -151,7 +168,7 @@ public final class Build {
         try {
             if (Files.exists(module.startStamp())) { // A build may clean the folder.
                 var started = Files.getLastModifiedTime(module.startStamp());
-                Files.setLastModifiedTime(Files.write(module.stamp(), new byte[0]), started);
+                Files.setLastModifiedTime(Files.write(module.stamp(), BUILDER), started);
             }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
@@ -241,8 +258,13 @@ public final class Build {
         var own =
                 Stream.of(project.modules().getFirst(), module)
                         .distinct()
-                        .flatMap(it -> it.pom().compilerArguments().stream());
-        return Stream.concat(Stream.of(SERVICE_VERSION + module.pom().version()), own).toList();
+                        .flatMap(it -> it.pom().compilerArguments().stream())
+                        .filter(argument -> !argument.startsWith(DEFAULTS + "${"));
+        var inherited =
+                Stream.of(
+                        SERVICE_VERSION + module.pom().version(),
+                        DEFAULTS + project.property(module, StricterRule.PROPERTY).orElse(""));
+        return Stream.concat(inherited, own).toList();
     }
 
     private void write(Module module, Compilation compilation) {

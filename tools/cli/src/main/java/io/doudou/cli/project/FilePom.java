@@ -62,6 +62,7 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
           </licenses>
 
           <properties>
+            <doudou.defaults>%s</doudou.defaults>
             <doudou.main>%s</doudou.main>
           </properties>
         %s
@@ -78,6 +79,7 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
                         doudouVersion,
                         group,
                         artifact,
+                        Skeleton.defaultsOf(doudouVersion),
                         main,
                         boms.isEmpty() ? "" : managed(boms.indent(2)),
                         elements(dependencies()) + (main.isEmpty() ? "" : TESTS));

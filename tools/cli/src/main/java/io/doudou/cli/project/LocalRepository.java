@@ -6,7 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /**
@@ -59,29 +64,64 @@ public record LocalRepository(Path folder) {
         return new LocalRepository(folder.resolve("repository"));
     }
 
-    /** Copies the libraries of a release that are missing or differ. */
+    /**
+     * Copies the libraries of a release that are missing or damaged.
+     *
+     * @throws Failure when another build has the same version, and so the same place
+     */
     public void add(Installation release) throws IOException {
         var source = release.home().resolve("repository");
+        var differing = new LinkedHashMap<Path, Path>();
         for (var file : FileTree.files(source)) {
-            add(file, folder.resolve(source.relativize(file).toString()));
+            var copy = folder.resolve(source.relativize(file).toString());
+            if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+                checkSameBuild(file, copy);
+                differing.put(file, copy);
+            }
+            Files.deleteIfExists(copy.resolveSibling(ORIGINS));
+        }
+        for (var entry : differing.entrySet()) {
+            replace(entry.getValue(), entry.getKey());
         }
     }
 
-    private static void add(Path file, Path copy) throws IOException {
-        if (!isSame(file, copy)) {
-            Files.createDirectories(copy.getParent());
-            Files.copy(
-                    file,
-                    copy,
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.COPY_ATTRIBUTES);
+    private void checkSameBuild(Path file, Path copy) {
+        var own = commit(file);
+        var present = commit(copy);
+        if (own.isPresent() && present.isPresent() && !own.equals(present)) {
+            var version = copy.getName(copy.getNameCount() - 2);
+            throw new Failure(
+                    "%s has another build of Doudou %s: commit %s, and this one is %s"
+                            .formatted(folder, version, present.get(), own.get()),
+                    List.of(
+                            "Projects may depend on it, so nothing was replaced.",
+                            "Use the command of that build, or delete the folders %s/%s."
+                                    .formatted(folder.resolve("io/doudou") + "/*", version)));
         }
-        Files.deleteIfExists(copy.resolveSibling(ORIGINS));
     }
 
-    private static boolean isSame(Path file, Path copy) throws IOException {
-        return Files.exists(copy)
-                && Files.size(copy) == Files.size(file)
-                && Files.getLastModifiedTime(copy).equals(Files.getLastModifiedTime(file));
+    /** The commit in the manifest of one of Doudou's jars; empty for other and damaged files. */
+    private static Optional<String> commit(Path file) {
+        if (!file.toString().endsWith(".jar") || !Files.exists(file)) {
+            return Optional.empty();
+        }
+        try (var jar = new JarFile(file.toFile())) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(manifest -> manifest.getMainAttributes().getValue("Implementation-Build"));
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /** In one step, because a build or a service may be reading the file. */
+    private static void replace(Path copy, Path file) throws IOException {
+        Files.createDirectories(copy.getParent());
+        var written = copy.resolveSibling(copy.getFileName() + "." + UUID.randomUUID() + ".tmp");
+        try {
+            Files.copy(file, written);
+            Files.move(written, copy, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(written);
+        }
     }
 }

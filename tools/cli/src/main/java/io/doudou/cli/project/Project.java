@@ -141,6 +141,15 @@ public record Project(Path root, List<Module> modules, Path home) {
                 .findFirst();
     }
 
+    /** A property of a module, or of the nearest module in a folder above it. */
+    Optional<String> property(Module module, String name) {
+        return modules.stream()
+                .filter(each -> encloses(each, module))
+                .sorted(Comparator.comparing(Module::folder).reversed())
+                .flatMap(each -> Stream.ofNullable(each.pom().properties().get(name)))
+                .findFirst();
+    }
+
     /** The first module with a main class; the first of all if none has one. */
     public Module mainModule() {
         return modules.stream()

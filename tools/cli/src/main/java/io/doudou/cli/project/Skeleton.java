@@ -55,6 +55,7 @@ public final class Skeleton {
                         "dependency", hasDatabase ? part("database-dependency.xml") : "",
                         "database", hasDatabase ? part("database-env") : "",
                         "ignored", hasDatabase ? "\n/data/" : ""));
+        values.put("defaults", defaultsOf(doudouVersion));
         values.put("target", "service/target");
         values.put("jar", names.project() + "-service");
     }
@@ -77,6 +78,11 @@ public final class Skeleton {
     static Skeleton ofGateway(Names names, String doudouVersion) {
         var module = ofOneModule(names, doudouVersion, false);
         return new Skeleton(module.values, "gateway-index");
+    }
+
+    /** The value of {@code doudou.defaults} in a new project: the numbers of a version. */
+    static String defaultsOf(String doudouVersion) {
+        return doudouVersion.replaceFirst("-.*", "");
     }
 
     /** The {@code dependency} elements of a project with a database. */

@@ -42,6 +42,27 @@ class BuildTest {
     }
 
     @Test
+    void classesAreOutdatedAfterAChangeOfTheParentOrOfDoudou() throws IOException {
+        var parent = Files.writeString(folder.resolve("pom.xml"), "<project />");
+        FileTree.write(folder.resolve("api/pom.xml"), "<project />");
+        var project = Project.at(folder.resolve("api"));
+        backdate();
+
+        try (var javac = new Javac()) {
+            var build = new Build(project, Map.of(), javac);
+            build.update();
+            assertThat(Build.isCurrent(project)).isTrue();
+            Files.writeString(project.modules().getFirst().stamp(), "0.1.0");
+            assertThat(Build.isCurrent(project)).isFalse();
+
+            build.update();
+            assertThat(Build.isCurrent(project)).isTrue();
+            Files.writeString(parent, "<project></project>");
+            assertThat(Build.isCurrent(project)).isFalse();
+        }
+    }
+
+    @Test
     void aModuleWhoseFirstCompilationFailedIsFoundOnceItCompiles() throws IOException {
         var modules = "<modules><module>api</module><module>service</module></modules>";
         Files.writeString(folder.resolve("pom.xml"), "<project>" + modules + "</project>");

@@ -1,17 +1,21 @@
 package io.doudou.cli.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 
 /** Tests the command line of an installed release, and the projects that it creates. */
 class InstallationTest {
@@ -80,6 +84,45 @@ class InstallationTest {
 
         assertThat(old).hasContent("new");
         assertThat(old.resolveSibling("_remote.repositories")).doesNotExist();
+    }
+
+    @Test
+    void aFileWithTheSameSizeAndDateIsComparedByItsContent() throws IOException {
+        var name = "io/doudou/doudou-bom/1.0/doudou-bom-1.0.pom";
+        var own = home.resolve("repository").resolve(name);
+        var present = folder.resolve("maven").resolve(name);
+        FileTree.write(own, "42.7.15");
+        FileTree.write(present, "42.7.14");
+        Files.setLastModifiedTime(present, Files.getLastModifiedTime(own));
+
+        new LocalRepository(folder.resolve("maven")).add(installed);
+
+        assertThat(present).hasContent("42.7.15");
+    }
+
+    @Test
+    void anotherBuildWithTheSameVersionIsNeverReplaced() throws IOException {
+        var maven = folder.resolve("maven");
+        var bom = "io/doudou/doudou-bom/1.0/doudou-bom-1.0.pom";
+        var core = "io/doudou/doudou-core/1.0/doudou-core-1.0.jar";
+        FileTree.write(home.resolve("repository").resolve(bom), "older");
+        FileTree.write(home.resolve("repository").resolve(core), jarOf("aaaa"));
+        FileTree.write(maven.resolve(bom), "newer");
+        FileTree.write(maven.resolve(core), jarOf("bbbb"));
+
+        assertThatThrownBy(() -> new LocalRepository(maven).add(installed))
+                .hasMessageEndingWith(
+                        "another build of Doudou 1.0: commit bbbb, and this one is aaaa");
+        assertThat(maven.resolve(bom)).hasContent("newer");
+    }
+
+    private static byte[] jarOf(String commit) throws IOException {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Implementation-Build", commit);
+        var bytes = new ByteArrayOutputStream();
+        new JarOutputStream(bytes, manifest).close();
+        return bytes.toByteArray();
     }
 
     @Test

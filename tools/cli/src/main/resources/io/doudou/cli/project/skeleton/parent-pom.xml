@@ -16,6 +16,10 @@
     <license />
   </licenses>
 
+  <properties>
+    <doudou.defaults>${doudou:defaults}</doudou.defaults>
+  </properties>
+
   <modules>
     <module>api</module>
     <module>service</module>

@@ -1,4 +1,4 @@
-package io.doudou.cli.feature;
+package io.doudou.cli.edit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
@@ -8,17 +8,17 @@ import java.nio.charset.Charset;
 import java.util.regex.Pattern;
 
 /**
- * The content of a file, for insertions of ASCII that keep every other byte. Unless the file is in
+ * The content of a file, for changes in ASCII that keep every other byte. Unless the file is in
  * UTF-16, each byte is one character, so its real encoding does not matter.
  *
  * @param mark the byte-order mark, or nothing
  */
-record FileText(String mark, String text, Charset charset) {
+public record FileText(String mark, String text, Charset charset) {
 
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final Pattern LINE_END = Pattern.compile("\r\n|\n|\r");
 
-    static FileText of(byte[] bytes) {
+    public static FileText of(byte[] bytes) {
         var raw = new String(bytes, ISO_8859_1);
         if (raw.startsWith("\u00ff\u00fe") || raw.startsWith("\u00fe\u00ff")) {
             var charset = raw.startsWith("\u00ff") ? UTF_16LE : UTF_16BE;
@@ -28,19 +28,24 @@ record FileText(String mark, String text, Charset charset) {
         return new FileText(mark, raw.substring(mark.length()), ISO_8859_1);
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return (mark + text).getBytes(charset);
     }
 
     /** A copy with {@code lines} in place of a range; their line ends become those of the file. */
-    FileText replace(int begin, int end, String lines) {
+    public FileText replace(int begin, int end, String lines) {
         var first = LINE_END.matcher(text);
         var own = lines.replace("\n", first.find() ? first.group() : "\n");
         return new FileText(mark, text.substring(0, begin) + own + text.substring(end), charset);
     }
 
+    /** The line of a position; the first is 1. */
+    public int lineNumber(int position) {
+        return 1 + (int) LINE_END.matcher(text).region(0, position).results().count();
+    }
+
     /** The position at which the line of another position begins. */
-    int lineStart(int position) {
+    public int lineStart(int position) {
         return Math.max(text.lastIndexOf('\n', position - 1), text.lastIndexOf('\r', position - 1))
                 + 1;
     }

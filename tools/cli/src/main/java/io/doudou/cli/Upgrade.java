@@ -1,0 +1,145 @@
+package io.doudou.cli;
+
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Installation;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.upgrade.UpgradePlan;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** The command {@code doudou upgrade}: moves a project to the release of this command. */
+@Command(
+        name = "upgrade",
+        header = "Move a project to this release of Doudou.",
+        description = {
+            "",
+            "Writes this command's version into the POMs or Gradle files of the project, lists the",
+            "rules that become stricter, raises the property doudou.defaults, and says what you",
+            "must still do. It changes no source, setting or table, and never goes back to an",
+            "older release.",
+            ""
+        })
+final class Upgrade implements Callable<Integer> {
+
+    private final CommandContext context;
+    private final Terminal terminal;
+    private final String version = Version.number();
+
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "0..1",
+            description = "A folder of the project. Default: the current one.")
+    private String folder = ".";
+
+    @Option(names = "--check", description = "Only list the changes; exit with 1 if there are any.")
+    private boolean isCheck;
+
+    @Option(
+            names = "--keep-defaults",
+            description = "Leave doudou.defaults as it is, so that stricter rules only warn.")
+    private boolean keepsDefaults;
+
+    Upgrade(CommandContext context) {
+        this.context = context;
+        this.terminal = context.terminal();
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        var plan = UpgradePlan.of(context.resolve(folder), version, !keepsDefaults);
+        if (!isCheck) {
+            checkWritable(plan);
+            Installation.addLibraries();
+        }
+        if (plan.files().isEmpty()) {
+            terminal.line(
+                    "%s has Doudou %s already.".formatted(plan.root().getFileName(), version));
+            listSteps(plan.steps());
+            return 0;
+        }
+        listChanges(plan);
+        for (var file : plan.files().entrySet()) {
+            if (!isCheck) {
+                Files.write(file.getKey(), file.getValue().bytes());
+            }
+            var word = isCheck ? "  would change " : "  changed ";
+            terminal.line(terminal.green(word) + plan.root().relativize(file.getKey()));
+        }
+        listSteps(steps(plan));
+        return isCheck ? Failure.FAILED : 0;
+    }
+
+    /** A project in which only some files were changed would have two releases. */
+    private static void checkWritable(UpgradePlan plan) {
+        for (var file : plan.files().keySet()) {
+            if (!Files.isWritable(file)) {
+                throw new Failure("cannot write " + file + ", so nothing was changed");
+            }
+        }
+    }
+
+    private void listChanges(UpgradePlan plan) {
+        var from = String.join(" and ", plan.versions());
+        var change = isNewVersion(plan) ? "Doudou " + from + " to " + version : "Doudou " + version;
+        terminal.line(terminal.bold(plan.root().getFileName() + ": " + change));
+        plan.removedRepository()
+                .ifPresent(url -> terminal.line("The repository " + url + " is no longer needed."));
+        if (!plan.rules().isEmpty()) {
+            terminal.line(
+                    "With %s %s, these are errors; with --keep-defaults they are warnings:"
+                            .formatted(
+                                    StricterRule.PROPERTY,
+                                    ReleaseNumber.of(version).orElseThrow()));
+            plan.rules().forEach(rule -> terminal.line("  - " + rule.summary()));
+        }
+    }
+
+    private boolean isNewVersion(UpgradePlan plan) {
+        return !plan.versions().equals(List.of(version));
+    }
+
+    private List<String> steps(UpgradePlan plan) {
+        var steps = new ArrayList<>(plan.steps());
+        if (isNewVersion(plan)) {
+            steps.addFirst(changelogStep(plan.versions().getFirst()));
+            steps.add(
+                    "Install %s on each machine that builds the project, or publish it in your team's repository."
+                            .formatted(version));
+        }
+        steps.add("Build and test: " + plan.buildCommand());
+        return steps;
+    }
+
+    private static String changelogStep(String oldest) {
+        var file =
+                Installation.current()
+                        .map(release -> release.home().resolve("CHANGELOG.md").toString())
+                        .orElse("CHANGELOG.md");
+        var isFirst = ReleaseNumber.of(oldest).orElseThrow().equals(ReleaseNumber.FIRST);
+        return isFirst
+                ? "Read %s. Three releases were called 0.1.0, and two of them could lose data: it says how to tell yours, and what to check."
+                        .formatted(file)
+                : "Read the sections after %s in %s: what to do, and which faults may have harmed you."
+                        .formatted(oldest, file);
+    }
+
+    private void listSteps(List<String> steps) {
+        if (!steps.isEmpty()) {
+            terminal.blank();
+            terminal.line(terminal.bold("Still to do:"));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            terminal.line("  " + (i + 1) + ". " + steps.get(i));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Changes to a user's files that keep every other byte: encoding, line ends and indentation. */
+@NullMarked
+package io.doudou.cli.edit;
+
+import org.jspecify.annotations.NullMarked;

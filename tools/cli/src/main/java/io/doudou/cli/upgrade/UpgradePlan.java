@@ -1,0 +1,144 @@
+package io.doudou.cli.upgrade;
+
+import io.doudou.cli.edit.FileText;
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Repository;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What an upgrade changes in a project, computed before any file is written.
+ *
+ * @param versions those that the project has now, the oldest first
+ * @param rules the rules that become errors
+ * @param removedRepository the folder of a release that the project no longer needs
+ * @param files the new content of each changed file
+ * @param steps what only the user can change
+ * @param buildCommand builds and tests the project
+ */
+public record UpgradePlan(
+        Path root,
+        List<String> versions,
+        List<StricterRule> rules,
+        Optional<String> removedRepository,
+        Map<Path, FileText> files,
+        List<String> steps,
+        String buildCommand) {
+
+    private static final List<String> GRADLE_SETTINGS =
+            List.of("settings.gradle", "settings.gradle.kts");
+    private static final List<String> GRADLE_SCRIPTS = List.of("build.gradle", "build.gradle.kts");
+
+    /**
+     * Plans the upgrade of the project that a folder belongs to.
+     *
+     * @param raisesDefaults whether the project gets the defaults of the new release
+     * @throws Failure when there is no project, it is newer, or its version cannot be changed
+     */
+    public static UpgradePlan of(Path folder, String version, boolean raisesDefaults) {
+        var root = root(folder);
+        BuildFiles build =
+                Files.exists(root.resolve("pom.xml"))
+                        ? new MavenFiles(root)
+                        : new GradleFiles(root);
+        var before = build.files();
+        var versions = olderVersions(build, root, version);
+        var release = Versions.number(version);
+        var rules = raisesDefaults ? newRules(build, release) : List.<StricterRule>of();
+        var steps = new ArrayList<String>();
+        build.setVersion(version);
+        var removed = build.removeReleaseFolders();
+        if (raisesDefaults && !build.setDefaults(release.toString())) {
+            steps.add(build.defaultsStep(release.toString()));
+        }
+        var changed = new LinkedHashMap<>(build.files());
+        changed.entrySet().removeAll(before.entrySet());
+        versions.stream()
+                .filter(old -> !old.equals(version))
+                .forEach(old -> steps.addAll(mentions(root, old, changed)));
+        return new UpgradePlan(
+                root, versions, rules, removed, changed, steps, build.buildCommand());
+    }
+
+    private static Path root(Path folder) {
+        if (Files.isRegularFile(folder.resolve("pom.xml"))) {
+            return Repository.in(folder).projects().getFirst().root();
+        }
+        if (Stream.concat(GRADLE_SCRIPTS.stream(), GRADLE_SETTINGS.stream())
+                .noneMatch(name -> Files.exists(folder.resolve(name)))) {
+            throw noProject(folder);
+        }
+        return Stream.iterate(folder, it -> it != null, Path::getParent)
+                .filter(it -> GRADLE_SETTINGS.stream().map(it::resolve).anyMatch(Files::exists))
+                .findFirst()
+                .orElse(folder);
+    }
+
+    private static Failure noProject(Path folder) {
+        var projects = Repository.projectFolders(folder);
+        return new Failure(
+                Failure.USAGE_ERROR,
+                "there is no pom.xml or Gradle build in " + folder,
+                projects.isEmpty()
+                        ? List.of(
+                                "A service in one file needs no upgrade: it runs with the command's"
+                                    + " release.")
+                        : projects.stream().map(it -> "doudou upgrade " + it).toList());
+    }
+
+    private static List<String> olderVersions(BuildFiles build, Path root, String version) {
+        var versions =
+                build.versions().stream()
+                        .sorted(Comparator.comparing(Versions::number).thenComparing(it -> it))
+                        .toList();
+        if (versions.isEmpty()) {
+            throw BuildFiles.noVersion(root);
+        }
+        for (var present : versions) {
+            if (Versions.isNewer(present, version)) {
+                throw new Failure(
+                        "the project has Doudou %s, which is newer than this command, %s"
+                                .formatted(present, version),
+                        List.of("Install that release or a later one."));
+            }
+        }
+        return versions;
+    }
+
+    private static List<StricterRule> newRules(BuildFiles build, ReleaseNumber release) {
+        var defaults = build.defaults().stream().map(Versions::number).sorted().toList();
+        if (!defaults.isEmpty() && defaults.getLast().isAfter(release)) {
+            throw new Failure(
+                    "%s is %s, which is newer than this command; correct it, or install that release"
+                            .formatted(StricterRule.PROPERTY, defaults.getLast()));
+        }
+        var present = defaults.isEmpty() ? ReleaseNumber.FIRST : defaults.getFirst();
+        return Stream.of(StricterRule.values())
+                .filter(rule -> rule.binds(release) && !rule.binds(present))
+                .toList();
+    }
+
+    /** The lines of scripts and pipelines that would still install or use the old version. */
+    private static List<String> mentions(Path root, String old, Map<Path, FileText> changed) {
+        var steps = new ArrayList<String>();
+        for (var file : ProjectFiles.below(root).stream().filter(ProjectFiles::isScript).toList()) {
+            var text =
+                    Optional.ofNullable(changed.get(file))
+                            .orElseGet(() -> FileText.of(ProjectFiles.read(file)));
+            for (int line : ProjectFiles.linesNaming(old, text)) {
+                steps.add("Replace %s in %s:%d.".formatted(old, root.relativize(file), line));
+            }
+        }
+        return steps;
+    }
+}

@@ -1,0 +1,52 @@
+package io.doudou.cli.upgrade;
+
+import io.doudou.cli.project.Failure;
+import io.doudou.release.ReleaseNumber;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The order of Doudou's versions. */
+final class Versions {
+
+    /** A release, a build before it ({@code -alpha-COUNT-gHASH}), or one after it. */
+    private static final Pattern BUILD =
+            Pattern.compile("[\\d.]+(?:-(alpha-)?(\\d{1,9})-g\\p{XDigit}+)?");
+
+    private Versions() {}
+
+    /**
+     * The numbers of a version.
+     *
+     * @throws Failure for a range or any other text
+     */
+    static ReleaseNumber number(String version) {
+        return ReleaseNumber.of(version)
+                .orElseThrow(
+                        () ->
+                                new Failure(
+                                        "'%s' is not a version of Doudou; write one such as 0.1.0"
+                                                .formatted(version)));
+    }
+
+    /**
+     * Whether a version is known to be newer than another. A snapshot has no place in its release.
+     */
+    static boolean isNewer(String version, String other) {
+        int byNumber = number(version).compareTo(number(other));
+        if (byNumber != 0) {
+            return byNumber > 0;
+        }
+        var place = place(version);
+        return place.isPresent() && place(other).filter(it -> place.get() > it).isPresent();
+    }
+
+    private static Optional<Long> place(String version) {
+        var build = BUILD.matcher(version);
+        if (!build.matches()) {
+            return Optional.empty();
+        }
+        long count = build.group(2) == null ? 0 : Long.parseLong(build.group(2));
+        return Optional.of(build.group(1) == null ? count : Integer.MIN_VALUE + count);
+    }
+}
