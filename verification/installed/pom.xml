@@ -39,7 +39,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <doudou.version>${project.version}</doudou.version>
             <usual.repository>${settings.localRepository}</usual.repository>
           </systemPropertyVariables>
         </configuration>

@@ -1,11 +1,8 @@
 package io.doudou.installed;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.doudou.testkit.RequiredTool;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The zip of {@code dev/package}, installed for a user with a home folder and a Maven repository of
- * their own. Nothing of the source tree is on its class path.
+ * A release, installed for a user with a home folder and a Maven repository of their own. Nothing
+ * of the source tree is on its class path.
  */
 final class InstalledRelease {
-
-    private static final String NAME =
-            "doudou-" + System.getProperty("doudou.version").replace("-SNAPSHOT", "");
-    private static final Path ZIP = Path.of("../../target", NAME + ".zip").toAbsolutePath();
 
     private final Path home;
 
@@ -28,21 +21,48 @@ final class InstalledRelease {
         this.home = home;
     }
 
-    /** Installs the release as the manual says. */
+    /** Installs the zip of {@code dev/package} as the manual says. */
     static InstalledRelease in(Path home) throws IOException, InterruptedException {
-        assertThat(ZIP).as("the release; build it with: dev/package").exists();
+        return in(home, ReleaseZip.current());
+    }
+
+    static InstalledRelease in(Path home, ReleaseZip zip) throws IOException, InterruptedException {
+        var release = none(home);
+        var unzip = RequiredTool.debian("unzip").require();
+        release.run(home, unzip.toString(), "-q", zip.file().toString());
+        release.run(home, home.resolve(zip.folder()).resolve("install").toString());
+        return release;
+    }
+
+    /** A user who has Maven, but no release. */
+    static InstalledRelease none(Path home) throws IOException {
         var release = new InstalledRelease(home);
         release.linkOtherLibraries();
-        var unzip = RequiredTool.debian("unzip").require();
-        release.run(home, List.of(unzip.toString(), "-q", ZIP.toString()));
-        release.run(home, List.of(home.resolve(NAME).resolve("install").toString()));
         return release;
     }
 
     /** Runs the installed command, which must succeed, and returns its output. */
     String doudou(Path folder, String... arguments) throws IOException, InterruptedException {
         var command = home.resolve(".local/bin/doudou").toString();
-        return run(folder, Stream.concat(Stream.of(command), Stream.of(arguments)).toList());
+        return run(
+                folder,
+                Stream.concat(Stream.of(command), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** Runs a program as this user; it must succeed. Returns its output. */
+    String run(Path folder, String... command) throws IOException, InterruptedException {
+        var builder = new ProcessBuilder(command).directory(folder.toFile());
+        var environment = builder.environment();
+        environment.keySet().removeIf(name -> name.startsWith("XDG_") || name.startsWith("MAVEN_"));
+        environment.put("HOME", home.toString());
+        environment.put(
+                "PATH", home.resolve(".local/bin") + File.pathSeparator + environment.get("PATH"));
+        environment.put("XDG_CACHE_HOME", home.resolve(".cache").toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("MAVEN_OPTS", mavenOptions());
+        // Without it the command builds its caches in the background, and outlives the test.
+        environment.put("CI", "true");
+        return Finished.run(builder).successfulOutput();
     }
 
     /** The command line that starts the installed command, for a process that keeps running. */
@@ -53,9 +73,19 @@ final class InstalledRelease {
                         "HOME=" + home,
                         "XDG_CACHE_HOME=" + home.resolve(".cache"),
                         "JAVA_HOME=" + System.getProperty("java.home"),
+                        "MAVEN_OPTS=" + mavenOptions(),
                         "CI=true",
                         home.resolve(".local/bin/doudou").toString());
         return Stream.concat(start, Stream.of(arguments)).toList();
+    }
+
+    /** The user's local Maven repository. */
+    Path repository() {
+        return home.resolve("repository");
+    }
+
+    private String mavenOptions() {
+        return "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + repository();
     }
 
     /** Saves downloads: the repository has all that the usual one has, except Doudou. */
@@ -72,25 +102,5 @@ final class InstalledRelease {
                 Files.createSymbolicLink(to.resolve(entry.getFileName()), entry);
             }
         }
-    }
-
-    private Path repository() {
-        return home.resolve("repository");
-    }
-
-    private String run(Path folder, List<String> command) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command).directory(folder.toFile());
-        var environment = builder.environment();
-        environment.keySet().removeIf(name -> name.startsWith("XDG_") || name.startsWith("MAVEN_"));
-        environment.put("HOME", home.toString());
-        environment.put("XDG_CACHE_HOME", home.resolve(".cache").toString());
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + repository());
-        // Without it the command builds its caches in the background, and outlives the test.
-        environment.put("CI", "true");
-        var process = builder.redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
-        return output;
     }
 }

@@ -1,0 +1,42 @@
+package io.doudou.installed;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** An upgrade by the manual takes effect everywhere, whatever the earlier release has left. */
+@Tag("system")
+@Timeout(value = 25, unit = TimeUnit.MINUTES)
+class UpgradeTest {
+
+    @TempDir Path folder;
+
+    @Test
+    void aProjectOfThePreviousReleaseRunsTheNewCode() throws Exception {
+        upgradeFrom("dd47eba76");
+    }
+
+    @Test
+    @Tag("long")
+    void aProjectOfTheReleaseBeforeItRunsTheNewCode() throws Exception {
+        upgradeFrom("05b1fff7");
+    }
+
+    private void upgradeFrom(String commit) throws Exception {
+        var trial = new UpgradeTrial(commit, folder);
+        trial.buildAndRunWithTheEarlierRelease();
+        trial.buildOnAMachineWithTheTeamsRepository();
+
+        trial.followTheManual();
+
+        trial.checkThatEverythingIsNew();
+        trial.checkTheMachineWithTheTeamsRepository();
+        trial.checkThatTheEarlierCommandReplacesNothing();
+        trial.checkThatJarsOfBothReleasesDoNotStart();
+        trial.checkTheNewReleaseInTheFolderOfTheEarlierOne();
+    }
+}
