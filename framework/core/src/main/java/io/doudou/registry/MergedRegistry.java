@@ -17,7 +17,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +41,8 @@ final class MergedRegistry implements Registry {
     private final List<Registry> parts;
     private final Ticker ticker;
     private final Workers workers;
+    private final Set<MergedWatch> watches = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
 
     MergedRegistry(List<Registry> parts, Ticker ticker) {
         this.parts = List.copyOf(parts);
@@ -129,7 +133,13 @@ final class MergedRegistry implements Registry {
 
     @Override
     public Watch watch(String name) {
-        return new MergedWatch(name, parts);
+        var watch = new MergedWatch(name, parts);
+        watches.add(watch);
+        if (closed) {
+            // The registry was closed meanwhile, and may have missed this watch.
+            watch.close();
+        }
+        return watch;
     }
 
     /** A node that any registry reports as alive is alive; else the first that knows it decides. */
@@ -166,6 +176,9 @@ final class MergedRegistry implements Registry {
 
     @Override
     public void close() {
+        closed = true;
+        // The end of the parts' watches would reach these only later, on the workers' threads.
+        watches.forEach(Watch::close);
         parts.forEach(Registry::close);
     }
 
@@ -219,6 +232,7 @@ final class MergedRegistry implements Registry {
         @Override
         public void close() {
             combined.close();
+            watches.remove(this);
             parts.forEach(part -> part.worker.close());
         }
 

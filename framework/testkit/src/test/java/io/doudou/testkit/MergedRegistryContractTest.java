@@ -84,6 +84,22 @@ class MergedRegistryContractTest extends RegistryContract {
         }
     }
 
+    /** The parts never end their watches here, so no background thread can do it in time. */
+    @Test
+    void closingEndsTheWatchesWithoutWaitingForThoseOfTheParts() throws InterruptedException {
+        var lasting = new SnapshotWatch(_ -> {});
+        lasting.offer(List.of(service("1")));
+        var both =
+                Registry.merged(
+                        List.of(
+                                new UnavailableRegistry(Optional.of(lasting)),
+                                new UnavailableRegistry()));
+        try (var watch = both.watch("usersvc")) {
+            both.close();
+            assertThat(watch.next()).isEmpty();
+        }
+    }
+
     @Test
     void anOperationFailsOnlyWhenAllRegistriesAreDown() {
         var here = Registry.inMemory();
