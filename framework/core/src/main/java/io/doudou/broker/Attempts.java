@@ -141,6 +141,7 @@ final class Attempts {
 
     private End once(Message message, int attempt, long nowNanos) {
         var deadline = nowNanos + timeLimit.toNanos();
+        log.checkHeaders(message);
         var scope = message.scope().until(deadline);
         if (!tryBegin(deadline)) {
             return Plain.RETURNED;

@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Counts the failures of one subscription, and logs them at a bounded rate. Thread-safe. */
 final class FailureLog {
@@ -17,6 +18,9 @@ final class FailureLog {
 
     /** Each kind of line is logged at most once in this time. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    /** The most headers that a line names. */
+    private static final int NAMES_MAX = 20;
 
     private final String subject;
     private final Ticker ticker;
@@ -28,11 +32,31 @@ final class FailureLog {
     private @Nullable Trouble unstored;
     private volatile @Nullable Trouble retrying;
 
+    private final AtomicBoolean hasNamedHeaders = new AtomicBoolean();
+
     private record Trouble(Instant since, String reason) {}
 
     FailureLog(String topic, Terms terms, Ticker ticker) {
         this.subject = topic + terms.queue().map(name -> " in the queue " + name).orElse("");
         this.ticker = ticker;
+    }
+
+    /** Warns once of headers that may be lost metadata. Their values may be private. */
+    void checkHeaders(Message message) {
+        if (hasNamedHeaders.get()) {
+            return;
+        }
+        var names = message.doubtfulHeaders();
+        if (!names.isEmpty() && hasNamedHeaders.compareAndSet(false, true)) {
+            LOG.log(
+                    Level.WARNING,
+                    "the headers {0} of a message of {1} are not metadata of the call, because no"
+                        + " header Micro-Metadata lists them. If an earlier release of Doudou sent"
+                        + " them as metadata, read them with Message.header. This is logged once"
+                        + " for each subscription",
+                    names.subList(0, Math.min(names.size(), NAMES_MAX)),
+                    subject);
+        }
     }
 
     /** Records a failed attempt that is followed by another. */

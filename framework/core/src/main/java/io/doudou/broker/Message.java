@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,9 +48,14 @@ public final class Message {
     private final int headerChars;
     private final Source source;
 
-    /** Where and when the broker's system stored the message. */
-    private record Source(@Nullable Instant time, int partition, @Nullable String offset) {
-        static final Source UNKNOWN = new Source(null, 0, null);
+    /** Where and when the broker's system stored the message, and whether its writer is known. */
+    private record Source(
+            @Nullable Instant time,
+            int partition,
+            @Nullable String offset,
+            boolean isOfThisRelease) {
+        static final Source UNKNOWN = new Source(null, 0, null, false);
+        static final Source THIS_RELEASE = new Source(null, 0, null, true);
     }
 
     private Message(Message original, Source source) {
@@ -168,14 +174,17 @@ public final class Message {
 
     /** Returns a copy with a {@link #time}, for broker implementations. Publishing ignores it. */
     public Message withTime(Instant time) {
-        return new Message(this, new Source(time, source.partition(), source.offset()));
+        return new Message(
+                this,
+                new Source(time, source.partition(), source.offset(), source.isOfThisRelease()));
     }
 
     /**
      * Returns a copy with an {@link #offset}, for broker implementations. Publishing ignores it.
      */
     public Message withOffset(int partition, String offset) {
-        return new Message(this, new Source(source.time(), partition, offset));
+        return new Message(
+                this, new Source(source.time(), partition, offset, source.isOfThisRelease()));
     }
 
     /** A copy of the body. */
@@ -201,8 +210,23 @@ public final class Message {
     /** Returns a copy with the metadata of a call added; existing headers are kept. */
     public Message sentIn(CallScope scope) {
         return scope.equals(CallScope.NONE) && RecordedStep.of(scope) == null
-                ? (source == Source.UNKNOWN ? this : new Message(this, Source.UNKNOWN))
-                : new Message(MessageScopeHeaders.write(scope, copyHeaders(header)), body);
+                ? ofThisRelease()
+                : new Message(
+                        MessageScopeHeaders.write(scope, copyHeaders(header)),
+                        body,
+                        Source.THIS_RELEASE);
+    }
+
+    /** Returns a copy, without time and offset, that no earlier release has published. */
+    Message ofThisRelease() {
+        return source == Source.THIS_RELEASE ? this : new Message(this, Source.THIS_RELEASE);
+    }
+
+    /**
+     * The headers that {@link #scope} leaves out, though they may be an earlier release's metadata.
+     */
+    List<String> doubtfulHeaders() {
+        return source.isOfThisRelease() ? List.of() : MessageScopeHeaders.doubtful(header);
     }
 
     /** The scope of the call that published the message, without a deadline. */

@@ -3,6 +3,7 @@ package io.doudou.broker;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,9 @@ import java.util.function.Predicate;
  * headers are metadata only in a message of go-micro, which has headers that begin with {@code
  * Micro-}, or if they are spelled as this class writes them and either the message has a request
  * id, as those of earlier releases do, or they begin with {@code X-}, as those that Go programs set
- * by hand.
+ * by hand. Other headers that an earlier release can have written for metadata are {@linkplain
+ * #doubtful doubtful}: they count in Doudou's own stores (see {@link StoredMessages}), and cause a
+ * warning elsewhere.
  */
 final class MessageScopeHeaders {
 
@@ -33,7 +36,10 @@ final class MessageScopeHeaders {
     private static final String TRACE_STATE = "tracestate";
 
     /** The names of the metadata, in lower case and separated by commas. */
-    private static final String METADATA = "Micro-Metadata";
+    static final String METADATA = "Micro-Metadata";
+
+    /** Begins a list that only a store has added. All releases ignore the empty name before it. */
+    private static final String MARK = ",";
 
     /** Headers that describe the message or its routing, in lower case; they are not metadata. */
     private static final Set<String> RESERVED_HEADERS =
@@ -104,6 +110,47 @@ final class MessageScopeHeaders {
                         Map.copyOf(metadata));
         var step = header.get(RecordedStep.HEADER);
         return step == null ? scope : new RecordedStep.Received(step).in(scope);
+    }
+
+    /**
+     * The headers that are not read as metadata, but are spelled as the first releases wrote it:
+     * they capitalized a name and kept its other letters. Spring and Debezium begin the names of
+     * their own headers with two underscores.
+     */
+    static List<String> doubtful(SortedMap<String, String> header) {
+        if (header.isEmpty() || header.containsKey(METADATA)) {
+            return List.of();
+        }
+        var wasSent = metadataTest(header);
+        var names = new ArrayList<String>(0);
+        header.forEach(
+                (name, value) -> {
+                    if (isMetadata(name.toLowerCase(Locale.ROOT))
+                            && !wasSent.test(name)
+                            && name.equals(capitalized(name))
+                            && !name.startsWith("__")
+                            && !CallScope.isCredential(name)
+                            && !BinaryHeaders.isBinary(value)) {
+                        names.add(name);
+                    }
+                });
+        return names;
+    }
+
+    /** A value for {@link #METADATA} by which the doubtful headers are metadata too. */
+    static String listWithDoubtful(SortedMap<String, String> header) {
+        var names = new TreeSet<>(read(header).metadata().keySet());
+        doubtful(header).forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
+        return String.join(",", names);
+    }
+
+    /** A value for {@link #METADATA} that changes nothing, and can be told from a real one. */
+    static String mark(SortedMap<String, String> header) {
+        return MARK + String.join(",", read(header).metadata().keySet());
+    }
+
+    static boolean isMarked(SortedMap<String, String> header) {
+        return header.getOrDefault(METADATA, "").startsWith(MARK);
     }
 
     /** Tells by the name of a header whether the publisher can have sent it as metadata. */

@@ -3,6 +3,7 @@ package io.doudou.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.broker.Message;
+import io.doudou.broker.StoredMessages;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
@@ -29,8 +30,14 @@ final class MessageEncoding {
 
     private MessageEncoding() {}
 
-    static NewMessage write(Message message) {
-        return new NewMessage(JsonWriter.write(CODEC, message.header()), message.body());
+    /**
+     * Encodes a message.
+     *
+     * @param isForeign whether other programs write to the stream
+     */
+    static NewMessage write(Message message, boolean isForeign) {
+        var stored = isForeign ? message : StoredMessages.toStore(message);
+        return new NewMessage(JsonWriter.write(CODEC, stored.header()), stored.body());
     }
 
     /**
@@ -40,15 +47,19 @@ final class MessageEncoding {
      *     become a JSON object
      */
     static Optional<Message> read(StreamMessage entry, boolean isForeign) {
-        var message = isForeign ? read(entry).or(() -> asJson(entry)) : read(entry);
+        var message = isForeign ? decode(entry).or(() -> asJson(entry)) : read(entry);
         return message.map(
                 each ->
                         each.withOffset(0, entry.id().toString())
                                 .withTime(Instant.ofEpochMilli(entry.id().millis())));
     }
 
-    /** Decodes an entry that {@link #write} has made. */
+    /** Decodes an entry of a stream that only Doudou writes, in any release. */
     static Optional<Message> read(StreamMessage entry) {
+        return decode(entry).map(StoredMessages::fromStore);
+    }
+
+    private static Optional<Message> decode(StreamMessage entry) {
         return entry.header().flatMap(header -> message(header, entry.body()));
     }
 

@@ -123,7 +123,7 @@ public final class RedisBroker implements Broker {
     /** Publishes a message; retries while a group is full, at most until the call's deadline. */
     void publishNow(String topic, Message message) {
         var stream = stream(topic);
-        var entry = MessageEncoding.write(message);
+        var entry = MessageEncoding.write(message, stream.isForeign());
         var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         long end = ticker.nanos() + timeout.toNanos();
         var pause = RETRY_MIN;

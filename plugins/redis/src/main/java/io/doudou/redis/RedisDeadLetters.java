@@ -40,7 +40,7 @@ final class RedisDeadLetters implements DeadLetterStore {
 
     @Override
     public void add(Message deadLetter) {
-        var entry = MessageEncoding.write(deadLetter);
+        var entry = MessageEncoding.write(deadLetter, false);
         var command = Command.of("XADD", key, "*", "header").add(entry.header());
         redis.execute(command.add("body").add(entry.body()));
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
+import io.doudou.call.CallScope;
 import io.doudou.fault.Malformed;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
@@ -20,8 +21,10 @@ import org.junit.jupiter.api.Timeout;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Streams and groups that an earlier release or another program has made. */
@@ -58,6 +61,23 @@ class ExistingStreamsTest {
         try (var broker = broker(server.settings(), 1)) {
             var got = received(broker, "orders", BILLING);
             assertThat(List.of(got.take(), got.take())).containsExactly("read", "unread");
+        }
+    }
+
+    /** The header is that of release 05b1fff7, for an event published outside a request. */
+    @Test
+    void aWaitingMessageKeepsItsMetadataAndANewOneGainsNone() throws Exception {
+        var key = "doudou:topic:orders";
+        var header = "{\"ShopId\":\"7\",\"Tenant\":\"west\",\"Token\":\"s3\"}";
+        server.execute("XGROUP", "CREATE", key, "queue:billing", "$", "MKSTREAM");
+        server.execute("XADD", key, "5-0", "header", header, "body", "x");
+        try (var broker = broker(server.settings(), 1)) {
+            var got = new LinkedBlockingQueue<Map<String, String>>();
+            broker.subscribe("orders", _ -> got.add(CallScope.current().metadata()), BILLING);
+            broker.publish("orders", Message.of("y").with("Color", "red"));
+            assertThat(got.poll(30, TimeUnit.SECONDS))
+                    .isEqualTo(Map.of("tenant", "west", "shopid", "7"));
+            assertThat(got.poll(30, TimeUnit.SECONDS)).isEqualTo(Map.of());
         }
     }
 

@@ -6,7 +6,6 @@ import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +45,7 @@ record DeadLetterRows(OutboxSql sql, QueueName queue) implements DeadLetterStore
                     [failure]) values (?, '', ?, ?, ?, 0, 0, 0, 0, 0, 0, '')\
                 """,
                 queue.id(),
-                MessageJson.write(deadLetter),
+                MessageColumn.write(deadLetter),
                 UUID.randomUUID(),
                 DEAD);
     }
@@ -63,7 +62,7 @@ record DeadLetterRows(OutboxSql sql, QueueName queue) implements DeadLetterStore
         var rows = after(new Row(0, 0, new byte[0]), lastId);
         for (; !rows.isEmpty(); rows = after(rows.getLast(), lastId)) {
             for (var row : rows) {
-                var step = visitor.visit(MessageJson.read(row.json()));
+                var step = visitor.visit(MessageColumn.read(row.json()));
                 if (step == Step.STOP) {
                     return;
                 }

@@ -2,7 +2,6 @@ package io.doudou.data.outbox;
 
 import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 import io.doudou.data.Dialect;
 
 import java.time.Duration;
@@ -133,7 +132,7 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
                         delivery,
                         "[state] = ?, [event_key] = '', [message] = ?, [due_at] = ?, [failure] = ?",
                         DEAD,
-                        MessageJson.write(letter),
+                        MessageColumn.write(letter),
                         now.toEpochMilli(),
                         OutboxSchema.failure(reason));
         if (isBuried) {

@@ -1,7 +1,6 @@
 package io.doudou.data.outbox;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 import io.doudou.data.Database;
 import io.doudou.data.Dialect;
 import io.doudou.data.outbox.Attempt.Outcome;
@@ -56,7 +55,7 @@ final class OutboxTable {
 
     /** Adds an event, in the current transaction if there is one. */
     void add(String topic, String key, Message message) {
-        add(topic, key, MessageJson.write(message));
+        add(topic, key, MessageColumn.write(message));
     }
 
     void add(String topic, String key, byte[] json) {

@@ -2,7 +2,6 @@ package io.doudou.data.outbox;
 
 import io.doudou.broker.DirectDelivery.Progress;
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,7 +11,7 @@ import java.time.Duration;
  * An event that waits for one queue, as it was before its claim.
  *
  * @param key the ordering key; empty if none
- * @param json the message as {@link MessageJson} writes it
+ * @param json the message as {@link MessageColumn} writes it
  * @param dueAt in Unix milliseconds
  * @param unanswered how many attempts in a row began and had no end, as after a crash
  * @param token is unique among all databases
@@ -52,6 +51,6 @@ record PendingDelivery(
     }
 
     Message message() {
-        return MessageJson.read(json);
+        return MessageColumn.read(json);
     }
 }

@@ -1,7 +1,6 @@
 package io.doudou.data.outbox;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
@@ -64,7 +63,7 @@ final class ScheduledEvents implements AutoCloseable {
                 """,
                 topic,
                 key,
-                MessageJson.write(message),
+                MessageColumn.write(message),
                 due.toEpochMilli());
         sql.database().afterCommit(() -> wakeFor(due));
     }

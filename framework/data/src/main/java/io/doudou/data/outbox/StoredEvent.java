@@ -1,7 +1,6 @@
 package io.doudou.data.outbox;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.MessageJson;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +10,7 @@ import java.sql.SQLException;
  *
  * @param id increases in publication order
  * @param key the ordering key; empty if none
- * @param json the message as {@link MessageJson} writes it
+ * @param json the message as {@link MessageColumn} writes it
  * @param attempts the number of failed attempts so far
  * @param mayHaveFollowers false if it was the last of its lane when it was read
  */
@@ -41,7 +40,7 @@ record StoredEvent(
      * @throws IllegalArgumentException if the row does not contain a valid message
      */
     Message message() {
-        return MessageJson.read(json);
+        return MessageColumn.read(json);
     }
 
     /** Events of one lane are delivered one after another. */
