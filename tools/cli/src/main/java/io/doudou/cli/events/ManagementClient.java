@@ -26,6 +26,9 @@ public final class ManagementClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** A management page that all releases have, and that does no work. */
+    private static final String OLD_PAGE = "/problem";
+
     private final String address;
     private final Optional<String> authorization;
 
@@ -47,10 +50,15 @@ public final class ManagementClient {
     public Json send(String method, String path, List<Map.Entry<String, String>> query) {
         var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         try (var client = builder.connectTimeout(CONNECT_TIMEOUT).build()) {
-            return read(
-                    path,
-                    client.send(
-                            request(method, path, query), HttpResponse.BodyHandlers.ofString()));
+            var response =
+                    client.send(request(method, path, query), HttpResponse.BodyHandlers.ofString());
+            if (lacksPage(response) && hasPages(client)) {
+                throw new Failure(
+                        "the node at %s runs an older release, which cannot show its %s"
+                                .formatted(address, subject(path)),
+                        List.of("Upgrade it, or name a newer node with --node."));
+            }
+            return read(path, response);
         } catch (IOException silent) {
             throw new Failure(
                     "no node responds at " + address + " (" + silent + ")",
@@ -59,6 +67,25 @@ public final class ManagementClient {
             Thread.currentThread().interrupt();
             throw new Failure("interrupted", stopped);
         }
+    }
+
+    private static boolean lacksPage(HttpResponse<String> response) {
+        return (response.statusCode() == 404 || response.statusCode() == 405)
+                && !isRefusal(parse(response.body()));
+    }
+
+    /** Whether the page itself has responded, for example that it knows no such queue. */
+    private static boolean isRefusal(Json body) {
+        return body.at("code").text().matches("(events|console)\\..*");
+    }
+
+    /** The page is empty, or asks for a login; only in development can it have a text. */
+    private boolean hasPages(HttpClient client) throws IOException, InterruptedException {
+        var response =
+                client.send(
+                        request("GET", OLD_PAGE, List.of()),
+                        HttpResponse.BodyHandlers.discarding());
+        return List.of(200, 204, 401, 403).contains(response.statusCode());
     }
 
     private HttpRequest request(String method, String path, List<Map.Entry<String, String>> query) {
@@ -98,15 +125,12 @@ public final class ManagementClient {
                     List.of("Set GDD_MANAGE_USER and GDD_MANAGE_PASS, or DOUDOU_TOKEN."));
         }
         var detail = Printable.of(body.at("detail").text());
-        if (body.at("code").text().matches("(events|console)\\..*")) {
+        if (isRefusal(body)) {
             throw new Failure(detail);
         }
         if (status == 200 || status == 404) {
             throw new Failure(
-                    "the program at "
-                            + address
-                            + " does not show its "
-                            + (isOfConsole(path) ? "traces" : "queues"),
+                    "the program at " + address + " does not show its " + subject(path),
                     advice(
                             path,
                             "It needs GDD_MANAGE_ENABLE=true; with GDD_MANAGE_PORT, ask that"
@@ -121,6 +145,10 @@ public final class ManagementClient {
         return isOfConsole(path)
                 ? List.of(line, "Under doudou run, ask its console, such as --node localhost:6061.")
                 : List.of(line);
+    }
+
+    private static String subject(String path) {
+        return isOfConsole(path) ? "traces" : "queues";
     }
 
     private static boolean isOfConsole(String path) {
