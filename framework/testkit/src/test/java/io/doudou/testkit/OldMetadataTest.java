@@ -62,10 +62,10 @@ class OldMetadataTest {
     void aSubscriptionNamesTheHeadersThatItLeavesOutOnce() {
         var office = new Courier.Office((_, _) -> {}, Ticker.system(), new Random(1));
         try (var log = new LogLines(Courier.class);
-                var courier = new Courier(office, "orders", _ -> {}, Terms.alone())) {
-            courier.deliver(Message.of("x").with("Color", "red").sentIn(CallScope.NONE));
-            courier.deliver(OLD);
-            courier.deliver(OLD);
+                var dispatcher = new Courier(office, "orders", _ -> {}, Terms.alone())) {
+            dispatcher.deliver(Message.of("x").with("Color", "red").sentIn(CallScope.NONE));
+            dispatcher.deliver(OLD);
+            dispatcher.deliver(OLD);
             assertThat(log.with("are not metadata"))
                     .singleElement()
                     .asString()
