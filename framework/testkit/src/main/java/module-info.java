@@ -7,7 +7,11 @@ module io.doudou.testkit {
     requires java.net.http;
     requires java.sql;
     requires jdk.httpserver;
+    requires jdk.management;
     requires org.assertj.core;
     requires org.junit.jupiter.params;
     requires transitive org.junit.jupiter.api;
+
+    provides org.junit.jupiter.api.extension.Extension with
+            io.doudou.testkit.watchdog.WatchdogExtension;
 }
