@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** People in browsers and programs in Java talk in one channel. */
 class ChatTest {
@@ -60,7 +61,7 @@ class ChatTest {
         var channels = new Channels();
         var other = CompletableFuture.supplyAsync(() -> missedEvents(channels));
 
-        assertThat(missedEvents(channels) + other.join()).isZero();
+        assertThat(missedEvents(channels) + other.orTimeout(1, TimeUnit.MINUTES).join()).isZero();
     }
 
     private static int missedEvents(Channels channels) {

@@ -74,7 +74,11 @@ class KilledPartsTest {
                 });
         doomed.kill();
 
-        assertThat(calls).allSatisfy(call -> assertThat(call.join().body()).isEqualTo(EMMA));
+        assertThat(calls)
+                .allSatisfy(
+                        call ->
+                                assertThat(call.orTimeout(1, TimeUnit.MINUTES).join().body())
+                                        .isEqualTo(EMMA));
     }
 
     @Test

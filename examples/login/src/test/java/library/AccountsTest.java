@@ -10,6 +10,7 @@ import io.doudou.security.LoginOptions;
 import library.AccountService.Credentials;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
+import java.util.concurrent.TimeUnit;
 
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class AccountsTest {
 
     @Test

@@ -10,6 +10,7 @@ import io.doudou.testkit.JavaLauncher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
  * http}, every number is accounted for though publisher and subscriber are killed.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class KilledProgramsTest {
 
     private static final int COUNT = 300;

@@ -13,6 +13,7 @@ import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import shop.order.Orders;
@@ -29,11 +30,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Registry, broker and transport are each chosen by one line in {@code .env}: nothing else changes
  * for the four processes, three services and a customer.
  */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OneLineTest {
 
     /** The example's settings, adapted for services in separate processes. */

@@ -8,6 +8,7 @@ import io.doudou.testkit.RequiredTool;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,12 +17,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Schemathesis, an independent tester, finds no operation that differs from its OpenAPI documents.
  * No operation and no check is skipped.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SchemathesisTest {
 
     private static final long SEED = 20261122;

@@ -29,6 +29,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A port stays open while the code behind it changes. */
@@ -65,7 +66,7 @@ class LivePortTest {
         live.hold();
         var waiting = send(request().GET().build());
         deploy("two");
-        assertThat(waiting.join().body()).isEqualTo("two");
+        assertThat(waiting.orTimeout(1, TimeUnit.MINUTES).join().body()).isEqualTo("two");
     }
 
     @Test
@@ -73,7 +74,7 @@ class LivePortTest {
         live.hold();
         var waiting = send(request().header("Doudou-Gateway", "public").build());
         deploy("two");
-        assertThat(waiting.join().statusCode()).isEqualTo(404);
+        assertThat(waiting.orTimeout(1, TimeUnit.MINUTES).join().statusCode()).isEqualTo(404);
     }
 
     @Test
@@ -82,7 +83,8 @@ class LivePortTest {
         var post = request().POST(HttpRequest.BodyPublishers.ofString("{}"));
         var waiting = send(post.header("Content-Type", "application/json").build());
         deploy("two");
-        assertThat(waiting.join().body()).isEqualTo("two got 2 bytes");
+        assertThat(waiting.orTimeout(1, TimeUnit.MINUTES).join().body())
+                .isEqualTo("two got 2 bytes");
     }
 
     @Test
@@ -116,7 +118,7 @@ class LivePortTest {
         live.hold();
         var waiting = send(request().GET().build());
         live.release();
-        assertThat(waiting.join().body()).isEqualTo("one");
+        assertThat(waiting.orTimeout(1, TimeUnit.MINUTES).join().body()).isEqualTo("one");
         assertThat(get().body()).isEqualTo("one");
     }
 
@@ -125,7 +127,7 @@ class LivePortTest {
         live.hold();
         var waiting = send(request().GET().build());
         live.refuse("Main failed");
-        assertThat(waiting.join().statusCode()).isEqualTo(503);
+        assertThat(waiting.orTimeout(1, TimeUnit.MINUTES).join().statusCode()).isEqualTo(503);
         assertThat(get().body()).contains("Main failed");
         live.hold();
         deploy("two");
@@ -142,7 +144,7 @@ class LivePortTest {
         assertThat(slow.drain(Duration.ZERO)).isFalse();
         handler.release(RunningServer.text("slow"));
         assertThat(slow.drain(Duration.ofSeconds(10))).isTrue();
-        assertThat(running.join().body()).isEqualTo("slow");
+        assertThat(running.orTimeout(1, TimeUnit.MINUTES).join().body()).isEqualTo("slow");
     }
 
     private HttpRequest.Builder request() {

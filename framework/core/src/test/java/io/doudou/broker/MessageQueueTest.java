@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 class MessageQueueTest {
 
@@ -49,12 +50,14 @@ class MessageQueueTest {
         firstTakesAMessageAndBothLeave();
         var taken = new CompletableFuture<Optional<Message>>();
         var taking = Thread.ofVirtual().start(() -> taken.complete(take(last)));
+        var end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         while (taking.getState() != Thread.State.WAITING) {
             assertThat(taken).isNotDone();
+            assertThat(System.nanoTime() - end).as("the member begins to wait").isNegative();
             Thread.onSpinWait();
         }
         messageQueue.giveBack(MESSAGE);
-        assertThat(taken.join()).contains(MESSAGE);
+        assertThat(taken).succeedsWithin(1, TimeUnit.MINUTES).isEqualTo(Optional.of(MESSAGE));
         messageQueue.finish(MESSAGE);
         assertThat(messageQueue.take(last)).isEmpty();
     }

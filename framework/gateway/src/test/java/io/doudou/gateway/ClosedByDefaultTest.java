@@ -30,6 +30,7 @@ import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** A real service behind a real gateway: only its public methods are reachable, in any protocol. */
 class ClosedByDefaultTest {
@@ -188,7 +189,10 @@ class ClosedByDefaultTest {
 
     private static WebSocket socket(HttpClient http, Application server, String path) {
         var uri = URI.create(server.address().replace("http:", "ws:") + path);
-        return http.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+        return http.newWebSocketBuilder()
+                .buildAsync(uri, new WebSocket.Listener() {})
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
     }
 
     @Test

@@ -405,8 +405,9 @@ class ClusterTest {
 
     private static void callUntilRefused(Cluster member) {
         try {
+            var end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
             while (member.stats().connectionsAccepted() >= 0) {
-                Thread.onSpinWait();
+                assertThat(System.nanoTime() - end).as("the cluster is closed").isNegative();
             }
         } catch (IllegalStateException closed) {
             // Expected once the cluster is closed.

@@ -2,7 +2,7 @@ package io.doudou.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.doudou.testkit.process.Processes;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +60,11 @@ class ModulePathTest {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var path = output + File.pathSeparator + modulePath();
         var process =
-                new ProcessBuilder(java, "--module-path", path, "--module", "shop/shop.Main")
-                        .redirectErrorStream(true)
-                        .start();
-        var printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
+                Processes.run(
+                        new ProcessBuilder(
+                                java, "--module-path", path, "--module", "shop/shop.Main"));
+        var printed = process.output();
+        assertThat(process.status()).as(printed).isZero();
         return printed;
     }
 

@@ -3,6 +3,7 @@ package io.doudou.mdns;
 import io.doudou.option.Settings;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.Untested;
+import io.doudou.testkit.process.Processes;
 import io.doudou.time.Ticker;
 
 import org.opentest4j.TestAbortedException;
@@ -106,9 +107,9 @@ final class OwnNetwork implements AutoCloseable {
     }
 
     private static boolean run(String... command) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes());
-        if (process.waitFor() != 0) {
+        var process = Processes.run(new ProcessBuilder(List.of(command)));
+        var output = process.output();
+        if (process.status() != 0) {
             Untested.because(String.join(" ", command) + ": " + output);
         }
         return true;

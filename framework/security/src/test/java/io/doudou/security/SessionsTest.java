@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The life of browser sessions, one request at a time. */
@@ -77,7 +78,10 @@ class SessionsTest {
         eventually(() -> issuer.refreshRequests.get() > 0 || responses.getFirst().isDone());
         issuer.gate.complete(true);
 
-        var tokens = responses.stream().map(each -> each.join().body()).toList();
+        var tokens =
+                responses.stream()
+                        .map(each -> each.orTimeout(1, TimeUnit.MINUTES).join().body())
+                        .toList();
         var late = http.send(request, BodyHandlers.ofString());
 
         assertThat(tokens).containsOnly(late.body()).allMatch(it -> it.startsWith("Bearer ey"));
@@ -275,7 +279,7 @@ class SessionsTest {
         open(node.address() + "/logout");
         issuer.rotated.complete(true);
 
-        assertThat(slow.join().statusCode()).isEqualTo(401);
+        assertThat(slow.orTimeout(1, TimeUnit.MINUTES).join().statusCode()).isEqualTo(401);
         eventually(issuer.refreshTokens::isEmpty);
     }
 

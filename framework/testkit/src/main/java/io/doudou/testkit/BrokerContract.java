@@ -102,7 +102,9 @@ public abstract class BrokerContract {
         return Duration.ofSeconds(30);
     }
 
+    /** The first test may have to start the server. */
     @BeforeEach
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     final void openBroker() throws Exception {
         broker.close();
         broker = open();

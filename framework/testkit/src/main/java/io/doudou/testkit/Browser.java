@@ -3,6 +3,7 @@ package io.doudou.testkit;
 import io.doudou.api.Api;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.TreeParser;
+import io.doudou.testkit.process.Processes;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
@@ -248,10 +249,10 @@ public final class Browser implements AutoCloseable {
         client.shutdownNow();
         var children = process.descendants().toList();
         process.destroy();
-        process.onExit().join();
+        Processes.awaitEnd(process);
         for (var child : children) {
             child.destroyForcibly();
-            child.onExit().join();
+            Processes.awaitEnd(child);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.testkit;
 
 import io.doudou.api.Api;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,10 +68,9 @@ public record Certificate(Path certificate, Path key) {
                         .redirectErrorStream(true);
         builder.command().addAll(subject);
         builder.command().addAll(List.of("-storepass", PASSWORD, "-keystore", store.toString()));
-        var process = builder.start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("keytool could not create a certificate: " + output);
+        var result = Processes.run(builder);
+        if (result.status() != 0) {
+            throw new IOException("keytool could not create a certificate: " + result.output());
         }
         var read = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
         return new Certificate(

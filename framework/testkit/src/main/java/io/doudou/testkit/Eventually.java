@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.api.Api;
 import io.doudou.fault.ServiceException;
+import io.doudou.option.Durations;
 import io.doudou.registry.Service;
 import io.doudou.registry.Watch;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +27,11 @@ public final class Eventually {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    /**
+     * Some registries take a minute to drop a node; this still ends before a test's two minutes.
+     */
+    private static final Duration SEEN_TIMEOUT = Duration.ofSeconds(100);
 
     private Eventually() {}
 
@@ -61,21 +72,56 @@ public final class Eventually {
         };
     }
 
-    /** Waits for a registry snapshot with this total number of nodes, and returns it. */
+    /** Like {@link #seen(Watch, Predicate)}, for a snapshot with this total number of nodes. */
     public static List<Service> seen(Watch watch, int nodes) throws InterruptedException {
         return seen(
                 watch,
                 found -> found.stream().mapToInt(service -> service.nodes().size()).sum() == nodes);
     }
 
-    /** Waits for a registry snapshot that matches the predicate, and returns it. */
+    /** Waits for a registry snapshot that matches, and returns it; fails after 100 seconds. */
     public static List<Service> seen(Watch watch, Predicate<List<Service>> wanted)
             throws InterruptedException {
-        for (var next = watch.next(); next.isPresent(); next = watch.next()) {
-            if (wanted.test(next.get())) {
-                return next.get();
-            }
+        return seen(watch, wanted, SEEN_TIMEOUT);
+    }
+
+    static List<Service> seen(Watch watch, Predicate<List<Service>> wanted, Duration limit)
+            throws InterruptedException {
+        var end = Ticker.system().nanos() + limit.toNanos();
+        Optional<List<Service>> last = Optional.empty();
+        try {
+            do {
+                last = next(watch, end - Ticker.system().nanos());
+            } while (last.isPresent() && !wanted.test(last.get()));
+        } catch (TimeoutException late) {
+            throw new AssertionError(
+                    "no snapshot matched within %s; the last was %s"
+                            .formatted(
+                                    Durations.format(limit),
+                                    last.map(String::valueOf).orElse("none")),
+                    late);
         }
-        throw new AssertionError("the watch ended before a snapshot matched");
+        return last.orElseThrow(
+                () -> new AssertionError("the watch ended before a snapshot matched"));
+    }
+
+    /** A watch has no timeout, so another thread reads it. */
+    private static Optional<List<Service>> next(Watch watch, long nanos)
+            throws InterruptedException, TimeoutException {
+        if (nanos <= 0) {
+            throw new TimeoutException();
+        }
+        var next = new FutureTask<>(watch::next);
+        Thread.startVirtualThread(next);
+        try {
+            return next.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
+            throw new AssertionError("the watch failed", failed);
+        } finally {
+            next.cancel(true);
+        }
     }
 }

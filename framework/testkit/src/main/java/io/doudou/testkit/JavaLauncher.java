@@ -1,8 +1,7 @@
 package io.doudou.testkit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.doudou.api.Internal;
+import io.doudou.testkit.process.Processes;
 
 import java.io.File;
 import java.io.IOException;
@@ -88,10 +87,14 @@ public final class JavaLauncher {
             return train(options, Files.createTempDirectory("doudou-classes-"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted while waiting for " + sample, stopped);
         }
     }
 
-    private List<String> train(List<String> options, Path folder) throws IOException {
+    private List<String> train(List<String> options, Path folder)
+            throws IOException, InterruptedException {
         folder.toFile().deleteOnExit();
         var path = jarClassPath(folder);
         var cache = folder.resolve("classes.aot");
@@ -101,11 +104,9 @@ public final class JavaLauncher {
         command.addAll(options);
         command.addAll(List.of("-XX:AOTCacheOutput=" + cache, "-cp", path));
         command.addAll(sample);
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.onExit().join().exitValue() != 0 || !Files.exists(cache)) {
-            throw new AssertionError(sample + " archives no classes: " + output);
+        var result = Processes.run(new ProcessBuilder(command));
+        if (result.status() != 0 || !Files.exists(cache)) {
+            throw new AssertionError(sample + " archives no classes: " + result.output());
         }
         // Compile later, and not by the sample's profiles: most methods hardly run after the start.
         return List.of(

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A test clock that moves only when advanced, so that tests need not wait. Thread-safe.
@@ -27,6 +28,7 @@ import java.util.List;
 public final class ManualTicker implements Ticker {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration SLEEPERS_TIMEOUT = Duration.ofMinutes(1);
 
     // Guarded by this, which sleepers wait on.
     private Duration passed = Duration.ZERO;
@@ -49,12 +51,28 @@ public final class ManualTicker implements Ticker {
      * Blocks until {@code count} threads sleep on this clock. A thread whose time has come does not
      * count, even if it has not woken yet.
      *
+     * @throws AssertionError when they are still too few after a minute of real time
      * @throws InterruptedException when the thread is interrupted
      */
     public synchronized void awaitSleepers(int count) throws InterruptedException {
-        while (sleepEnds.stream().filter(end -> passed.compareTo(end) < 0).count() < count) {
-            wait();
+        awaitSleepers(count, SLEEPERS_TIMEOUT);
+    }
+
+    synchronized void awaitSleepers(int count, Duration limit) throws InterruptedException {
+        var end = Ticker.system().nanos() + limit.toNanos();
+        while (sleepers() < count) {
+            var left = end - Ticker.system().nanos();
+            if (left <= 0) {
+                throw new AssertionError(
+                        "%d threads sleep on the clock after %s, instead of %d"
+                                .formatted(sleepers(), Durations.format(limit), count));
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
         }
+    }
+
+    private long sleepers() {
+        return sleepEnds.stream().filter(end -> passed.compareTo(end) < 0).count();
     }
 
     @Override

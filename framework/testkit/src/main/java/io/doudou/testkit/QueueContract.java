@@ -85,7 +85,9 @@ public abstract class QueueContract {
      */
     protected void crash(Broker member) throws Exception {}
 
+    /** The first test may have to start the server. */
     @BeforeEach
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     final void resetTopics() throws Exception {
         reset();
     }

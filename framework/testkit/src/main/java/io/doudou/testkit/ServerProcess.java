@@ -4,6 +4,7 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import io.doudou.api.Spi;
 import io.doudou.plugin.Reach;
+import io.doudou.testkit.process.Processes;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -66,26 +67,24 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts the program. */
     public void begin(List<String> command) {
-        process = start(command, folder.resolve("log"));
+        try {
+            var log = folder.resolve("log").toFile();
+            process = builder(command).redirectErrorStream(true).redirectOutput(log).start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Runs a tool of the server to its end; fails with its output unless it succeeds. */
     public void run(List<String> command) throws IOException, InterruptedException {
-        var output = folder.resolve("tool-output");
-        if (start(command, output).waitFor() != 0) {
-            throw new IOException(Files.readString(output));
+        var result = Processes.run(builder(command), folder.resolve("tool-output"));
+        if (result.status() != 0) {
+            throw new IOException(result.output());
         }
     }
 
-    private Process start(List<String> command, Path output) {
-        try {
-            return new ProcessBuilder(disk == null ? command : disk.command(command))
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private ProcessBuilder builder(List<String> command) {
+        return new ProcessBuilder(disk == null ? command : disk.command(command));
     }
 
     /** Like {@link #await}, but waits up to five minutes for a local port to accept connections. */
@@ -128,7 +127,7 @@ public final class ServerProcess implements AutoCloseable {
     public void signal(String name) throws IOException, InterruptedException {
         if (process != null) {
             var kill = List.of("kill", "-" + name, "" + process.pid());
-            new ProcessBuilder(kill).inheritIO().start().waitFor();
+            Processes.awaitEnd(new ProcessBuilder(kill).inheritIO().start());
             if (name.equals("STOP")) {
                 // Until its threads have stopped, it still responds.
                 var status = Path.of("/proc", "" + process.pid(), "status");
@@ -137,10 +136,10 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until it has ended by itself. */
+    /** Waits until it has ended by itself; fails after a minute. */
     public void awaitEnd() {
         if (process != null) {
-            process.onExit().join();
+            Processes.awaitEnd(process);
         }
     }
 
@@ -148,7 +147,7 @@ public final class ServerProcess implements AutoCloseable {
     public void kill() {
         if (process != null) {
             process.destroyForcibly();
-            process.onExit().join();
+            Processes.awaitEnd(process);
         }
     }
 

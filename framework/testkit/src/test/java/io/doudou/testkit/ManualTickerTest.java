@@ -24,6 +24,12 @@ class ManualTickerTest {
     }
 
     @Test
+    void theWaitForSleepersEndsAndSaysHowManyThereAre() {
+        assertThatThrownBy(() -> ticker.awaitSleepers(2, Duration.ofMillis(10)))
+                .hasMessage("0 threads sleep on the clock after 10ms, instead of 2");
+    }
+
+    @Test
     void aSleeperWakesWhenItsTimeHasCome() throws InterruptedException {
         var sleeper = Thread.ofVirtual().start(() -> sleep(Duration.ofSeconds(10)));
         ticker.awaitSleepers(1);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 
 /** A real server that speaks TLS, and demands a login by Spring Security. */
 @Timeout(120)
@@ -38,6 +39,7 @@ class EurekaLoginTest {
     private static Settings trusting;
 
     @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     static void startServer() throws Exception {
         var certificate = Certificate.make(folder, "ip:127.0.0.1");
         var client = Certificate.client(folder, "shop");

@@ -26,6 +26,7 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the registry contract on a real server, and tests Spring Cloud's format. */
 class EurekaRegistryContractTest extends RegistryContract {
@@ -61,6 +63,7 @@ class EurekaRegistryContractTest extends RegistryContract {
     @AutoClose private static EurekaHost server;
 
     @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     static void startServer() {
         server = new EurekaHost();
     }

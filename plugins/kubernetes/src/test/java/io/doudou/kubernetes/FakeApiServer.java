@@ -1,5 +1,7 @@
 package io.doudou.kubernetes;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -166,17 +168,17 @@ final class FakeApiServer implements AutoCloseable {
     }
 
     /** Blocks until this many watches have begun in total. */
-    synchronized void awaitWatches(int count) throws InterruptedException {
-        while (watches < count) {
-            wait();
-        }
+    void awaitWatches(int count) {
+        eventually(() -> watchesBegun() >= count);
+    }
+
+    private synchronized int watchesBegun() {
+        return watches;
     }
 
     /** Blocks until this many requests have been refused. */
-    synchronized void awaitRefusals(int count) throws InterruptedException {
-        while (refusals < count) {
-            wait();
-        }
+    void awaitRefusals(int count) {
+        eventually(() -> refusals() >= count);
     }
 
     private void handle(HttpExchange exchange) throws IOException {

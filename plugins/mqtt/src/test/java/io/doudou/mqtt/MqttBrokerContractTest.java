@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A broker on a real server. */
@@ -60,7 +61,7 @@ class MqttBrokerContractTest extends BrokerContract {
             Receiver closing =
                     _ -> {
                         eventually(() -> !ticker.threads().isEmpty());
-                        own.join().close();
+                        own.orTimeout(1, TimeUnit.MINUTES).join().close();
                         isCalled.set(true);
                     };
             own.complete(broker.subscribe("returns", closing, Terms.alone()));

@@ -8,9 +8,11 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 @Tag("system")
@@ -23,6 +25,7 @@ class PubsubBrokerContractTest extends BrokerContract {
     private Settings settings = Settings.none();
 
     @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     static void start() throws IOException {
         server = PubsubServer.start();
     }

@@ -109,9 +109,11 @@ class PubsubFaultsTest {
             ticker.advance(Duration.ofSeconds(1));
             broker.publish("orders", Message.of("last"));
             assertThat(got.poll(30, TimeUnit.SECONDS)).isEqualTo("last");
-            while (!closing.join(Duration.ofMillis(1))) {
-                ticker.advance(Duration.ofSeconds(1));
-            }
+            eventually(
+                    () -> {
+                        ticker.advance(Duration.ofSeconds(1));
+                        return !closing.isAlive();
+                    });
         }
     }
 

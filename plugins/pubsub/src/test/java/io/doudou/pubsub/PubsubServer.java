@@ -3,6 +3,7 @@ package io.doudou.pubsub;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class PubsubServer implements AutoCloseable {
     /** Ends the server as {@code kill -9} does. */
     void kill() {
         process.destroyForcibly();
-        process.onExit().join();
+        Processes.awaitEnd(process);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.doudou.gosd;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -129,9 +131,12 @@ class GosdTest {
     @Test
     void aClosedListIsGarbageCollected() {
         var closed = new WeakReference<>(closed());
-        while (closed.get() != null) {
-            System.gc();
-        }
+        eventually(
+                Duration.ofSeconds(30),
+                () -> {
+                    System.gc();
+                    return closed.get() == null;
+                });
     }
 
     private Gosd closed() {

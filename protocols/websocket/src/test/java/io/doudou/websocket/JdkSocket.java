@@ -40,12 +40,12 @@ final class JdkSocket implements WebSocket.Listener, AutoCloseable {
     }
 
     JdkSocket send(String text) {
-        socket.sendText(text, true).join();
+        socket.sendText(text, true).orTimeout(1, TimeUnit.MINUTES).join();
         return this;
     }
 
     void sendClose(int code) {
-        socket.sendClose(code, "").join();
+        socket.sendClose(code, "").orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     /** The next message, or how the connection ended. */

@@ -78,7 +78,7 @@ class GatewayCommandTest {
                     @Override
                     public Process start(Program program) {
                         started.complete(start(program, log));
-                        return started.join();
+                        return started.orTimeout(1, TimeUnit.MINUTES).join();
                     }
                 };
         var arguments = new ArrayList<>(List.of(command));
@@ -94,7 +94,7 @@ class GatewayCommandTest {
         } finally {
             var _ = started.thenAccept(Process::destroy);
         }
-        assertThat(run.join().status()).isZero();
+        assertThat(run.orTimeout(1, TimeUnit.MINUTES).join().status()).isZero();
     }
 
     /** Empty while the gateway is not ready. */

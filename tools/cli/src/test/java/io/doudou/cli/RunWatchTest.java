@@ -47,11 +47,11 @@ class RunWatchTest {
         }
     }
 
-    /** Ends with the timeout of the test. */
     private static void awaitOutput(StringWriter output, String text, Thread command)
             throws InterruptedException {
+        var end = System.nanoTime() + Duration.ofSeconds(100).toNanos();
         boolean hasEnded = false;
-        while (!hasEnded && !output.toString().contains(text)) {
+        while (!hasEnded && !output.toString().contains(text) && System.nanoTime() - end < 0) {
             hasEnded = command.join(Duration.ofMillis(20));
         }
         assertThat(output.toString()).contains(text);

@@ -8,17 +8,20 @@ import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A mock service generated from an OpenAPI document conforms to it. Schemathesis runs with all
  * checks, and default settings except for the number of requests.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SchemathesisTest {
 
     private static final Path DOCUMENTS = Path.of("src/test/resources/documents");

@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -10,9 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Commands and their exact output. {@code UPDATE_GOLDEN=1} rewrites the files. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class TranscriptTest {
 
     private static final Path FOLDER = Path.of("src/test/resources/transcripts");

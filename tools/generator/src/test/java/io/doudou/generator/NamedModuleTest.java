@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.testkit.process.Processes;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,18 +65,17 @@ class NamedModuleTest {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var path = output + File.pathSeparator + modules;
         var process =
-                new ProcessBuilder(
+                Processes.run(
+                        new ProcessBuilder(
                                 java,
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "--module-path",
                                 path,
                                 "--module",
-                                "shop/shop.Main")
-                        .redirectErrorStream(true)
-                        .start();
-        var printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
+                                "shop/shop.Main"));
+        var printed = process.output();
+        assertThat(process.status()).as(printed).isZero();
         return printed;
     }
 

@@ -7,9 +7,9 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.sun.source.util.JavacTask;
 
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,14 +79,10 @@ final class ProtoSources {
             Files.writeString(path, file.getValue());
             command.add(file.getKey());
         }
-        var process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var process = Processes.run(new ProcessBuilder(command).directory(folder.toFile()));
+        var output = process.output();
         assertThat(output).as(files.toString()).isEmpty();
-        assertThat(process.waitFor()).isZero();
+        assertThat(process.status()).isZero();
         return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("set.bin")));
     }
 

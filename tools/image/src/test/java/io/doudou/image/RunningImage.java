@@ -1,6 +1,7 @@
 package io.doudou.image;
 
 import io.doudou.testkit.FreePort;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
 import java.net.URI;
@@ -51,6 +52,6 @@ record RunningImage(Process process, int port, Path log) implements AutoCloseabl
     @Override
     public void close() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.onExit().join();
+        Processes.awaitEnd(process);
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** A new project is pushed to a real registry by the command line, and run from its image. */
 @Timeout(600)
@@ -27,6 +28,7 @@ class ShippedServiceTest {
     @AutoClose private static ShippedProject project;
 
     @BeforeAll
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     static void pushANewProject() throws Exception {
         RequiredTool.GIT.require();
         project = ShippedProject.create(folder);

@@ -3,20 +3,23 @@ package io.doudou.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.JavaLauncher;
+import io.doudou.testkit.process.Processes;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** A document as large as those of large companies, in a process of its own with little memory. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class LargeDocumentTest {
 
     private static final Pattern TIMES =
@@ -65,9 +68,9 @@ class LargeDocumentTest {
                 new ArrayList<>(
                         JavaLauncher.plainCommand(LargeDocument.class.getName(), "-Xmx512m"));
         command.addAll(List.of(folder.toString(), COMPILED_KINDS));
-        var program = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var printed = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(program.waitFor()).as(printed).isZero();
+        var program = Processes.run(new ProcessBuilder(command));
+        var printed = program.output();
+        assertThat(program.status()).as(printed).isZero();
         return printed;
     }
 }

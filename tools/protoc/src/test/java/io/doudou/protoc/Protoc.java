@@ -7,9 +7,9 @@ import com.google.protobuf.compiler.PluginProtos.CodeGeneratorRequest;
 import com.google.protobuf.compiler.PluginProtos.CodeGeneratorResponse;
 
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,13 +33,9 @@ final class Protoc {
         var library = Path.of("src/test/resources/library").toAbsolutePath();
         var command = new ArrayList<>(List.of(PROTOC.require().toString(), "-I.", "-I" + library));
         command.addAll(arguments);
-        var process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new ProtocResult(process.waitFor(), text);
+        var process = Processes.run(new ProcessBuilder(command).directory(folder.toFile()));
+        var text = process.output();
+        return new ProtocResult(process.status(), text);
     }
 
     /** The descriptors of files and of their imports. */

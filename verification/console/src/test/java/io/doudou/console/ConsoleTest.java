@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The console in a real browser, on a real cluster. */
 @Timeout(300)
@@ -37,6 +38,7 @@ class ConsoleTest {
     @AutoClose private Bookshop shop;
 
     @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void start(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
         shop = new Bookshop(folder.resolve("shop"));

@@ -17,6 +17,7 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,10 +27,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Programs of go-micro and of ours find each other in Consul, and call each other. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ConsulTest {
 
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
@@ -38,6 +41,7 @@ class ConsulTest {
     @AutoClose private ExternalServer consul;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startConsul() {
         consul = ExternalServer.start(ExternalServer.Kind.CONSUL);
     }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** Nodes of go-doudou and nodes in Java find each other's services and call them. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GoDoudouTest {
 
     @AutoClose private final TestPeers peers = new TestPeers();

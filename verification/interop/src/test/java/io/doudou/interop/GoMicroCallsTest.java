@@ -14,6 +14,7 @@ import io.doudou.http.ServiceClient;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,9 +23,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and Java services call each other at fixed addresses. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GoMicroCallsTest {
 
     @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();

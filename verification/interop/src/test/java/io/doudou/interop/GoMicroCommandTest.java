@@ -7,17 +7,20 @@ import io.doudou.testkit.RequiredTool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The command {@code micro} of go-micro 5, as it is published, finds a Java service by multicast
  * DNS and calls it: from the command line, through its HTTP gateway, and as a tool for models.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GoMicroCommandTest {
 
     private static final String HELLO = "{\"greeting\":\"Hello John of Java\"}";
@@ -26,6 +29,7 @@ class GoMicroCommandTest {
     @RegisterExtension private final TestPrograms programs = TestPrograms.onIsolatedHost();
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void open() {
         var settings = Map.of("GDD_REGISTRY", "mdns", "GDD_PORT", "0", "GDD_HOST", "127.0.0.1");
         programs.java(GreeterNode.class, settings, "serve").ready();

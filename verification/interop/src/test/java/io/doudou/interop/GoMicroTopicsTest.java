@@ -3,6 +3,7 @@ package io.doudou.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,9 +11,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** go-micro and Doudou programs publish to each other, finding subscribers by multicast DNS. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GoMicroTopicsTest {
 
     private static final Duration SHORT = Duration.ofMillis(20);

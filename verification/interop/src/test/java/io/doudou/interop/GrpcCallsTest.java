@@ -25,6 +25,7 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,11 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** grpc-go programs, and go-micro's gRPC client and server, exchange calls with Java. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GrpcCallsTest {
 
     private static final ServiceShapes SHAPES =

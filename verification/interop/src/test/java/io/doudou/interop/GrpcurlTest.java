@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The published program grpcurl finds out what a Java service offers, and calls it. */
 @Tag("system")
@@ -72,6 +73,7 @@ class GrpcurlTest {
     private String address;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void serve() {
         address =
                 programs.serving(

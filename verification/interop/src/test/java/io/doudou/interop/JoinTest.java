@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Nodes in Java and members in Go find each other, in any order of start. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class JoinTest {
 
     private static final String MEMBERSHIP_CHANGES = "(suspect|leave|conflict|update)\t.*";
@@ -75,6 +78,7 @@ class JoinTest {
 
     @Tag("long")
     @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void nobodyIsSuspectedForTenMinutes() {
         assertStable(Duration.ofMinutes(10), sixMembers());
     }
@@ -109,6 +113,7 @@ class JoinTest {
 
     @Tag("long")
     @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void nobodyIsSuspectedForTenMinutesInTheDialectOfGoDoudou() {
         assertStable(Duration.ofMinutes(10), sixMembersOfGoDoudou());
     }

@@ -2,17 +2,20 @@ package io.doudou.interop;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Services find each other by multicast DNS and call each other, with one setting and no address.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class MdnsCallsTest {
 
     @RegisterExtension private final TestPrograms programs = TestPrograms.onIsolatedHost();

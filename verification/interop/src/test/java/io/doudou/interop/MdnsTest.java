@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and of ours on one network find each other by multicast DNS. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class MdnsTest {
 
     /** The documented time to remove a crashed node, plus a margin for a busy machine. */

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** Tests messages between members, and how members learn that one has left or died. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class MembersTest {
 
     /** The time within which a graceful leave must be known. */

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** Methods that stream between processes that reach each other over NATS only. */
 @Tag("system")
@@ -34,6 +35,7 @@ class NatsStreamsTest {
     private ServiceClient client;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startAll() {
         server = ExternalServer.start(ExternalServer.Kind.NATS);
         service = programs.java(GreeterNode.class, settings(), "serve");

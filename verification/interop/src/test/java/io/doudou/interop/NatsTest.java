@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and of ours find each other over NATS, and call each other. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class NatsTest {
 
     private static final Map<String, String> OVER_NATS =
@@ -29,6 +31,7 @@ class NatsTest {
     private String address;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startServer() {
         server = ExternalServer.start(ExternalServer.Kind.NATS);
         address = server.address();

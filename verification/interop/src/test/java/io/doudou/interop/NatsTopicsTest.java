@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and of ours publish to each other over a real server of NATS. */
 @Tag("system")
@@ -28,6 +29,7 @@ class NatsTopicsTest {
     @AutoClose private ExternalServer server;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startServer() {
         server = ExternalServer.startNats(folder);
     }

@@ -7,6 +7,7 @@ import io.doudou.testkit.RequiredTool;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -17,9 +18,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Programs that people run, as Debian packages them, become members of a cluster of Java nodes. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class PublishedProgramsTest {
 
     private static final RequiredTool ALERTMANAGER = RequiredTool.debian("prometheus-alertmanager");

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Programs of go-micro and of ours call each other over RabbitMQ; they find each other by NATS,
@@ -28,6 +29,7 @@ class RabbitmqCallsTest {
     @AutoClose private static ExternalServer server;
 
     @BeforeAll
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     static void startServers() {
         registry = ExternalServer.start(ExternalServer.Kind.NATS);
         server = ExternalServer.startRabbitmq(folder);

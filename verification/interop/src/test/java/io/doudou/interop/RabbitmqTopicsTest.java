@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and Java publish to each other over a real server of RabbitMQ. */
 @Tag("system")
@@ -24,6 +25,7 @@ class RabbitmqTopicsTest {
     @AutoClose private ExternalServer server;
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startServer() {
         server = ExternalServer.startRabbitmq(folder);
     }

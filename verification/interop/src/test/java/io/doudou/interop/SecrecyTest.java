@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.concurrent.TimeUnit;
+
 /** Compression, encryption, labels and protocol versions, as both sides may have them set. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SecrecyTest {
 
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";

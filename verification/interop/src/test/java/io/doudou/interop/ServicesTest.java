@@ -18,16 +18,19 @@ import io.doudou.option.Settings;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Applications in Java and nodes of go-doudou in one cluster: each side reads the other's service,
  * base URL and uptime, and calls it.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ServicesTest {
 
     @AutoClose private final TestPeers peers = new TestPeers();

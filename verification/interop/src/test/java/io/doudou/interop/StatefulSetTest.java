@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
  * write into its image.
  */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class StatefulSetTest {
 
     /**
@@ -42,6 +45,7 @@ class StatefulSetTest {
     private record Pod(String name, String address, Site.Host host, Program program) {}
 
     @BeforeEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void read(@TempDir Path folder) throws IOException {
         file = PodFile.read(FILE);
         image = PodImage.of(file, folder);

@@ -6,6 +6,7 @@ import io.doudou.http.ServiceClient;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -53,6 +55,7 @@ class SteadyServiceTest {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"mucp", "http"})
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void tenMinutesOfCallsCostNothingMore(String protocol) {
         assertSteady(protocol, Duration.ofMinutes(10));
     }

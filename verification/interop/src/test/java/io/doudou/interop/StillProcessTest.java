@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -12,9 +13,11 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Processes that are suspended for seconds or minutes, and then resume. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class StillProcessTest {
 
     private static final String GONE = "leave\t.*";

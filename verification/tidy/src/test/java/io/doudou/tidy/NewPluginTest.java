@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.ClassNameFilter.includeClassNa
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
 import io.doudou.plugin.Plugin;
+import io.doudou.testkit.process.Processes;
 import io.doudou.text.SourceTree;
 
 import org.junit.jupiter.api.Test;
@@ -126,9 +127,9 @@ class NewPluginTest {
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).directory(tempDir.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        var process = builder.redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes());
-        assertThat(process.waitFor()).as(output).isEqualTo(status);
+        var process = Processes.run(builder);
+        var output = process.output();
+        assertThat(process.status()).as(output).isEqualTo(status);
         return output;
     }
 

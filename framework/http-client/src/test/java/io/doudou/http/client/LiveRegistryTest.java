@@ -36,13 +36,14 @@ class LiveRegistryTest extends RegisteredNodesTest {
     }
 
     private void awaitResponses(String method, String... names) {
-        Set<String> responders;
-        do {
-            responders = new TreeSet<>();
-            for (int i = 0; i < 2 * names.length + 2; i++) {
-                responders.add(call(method));
-            }
-        } while (!responders.equals(Set.of(names)));
+        eventually(
+                () -> {
+                    var responders = new TreeSet<String>();
+                    for (int i = 0; i < 2 * names.length + 2; i++) {
+                        responders.add(call(method));
+                    }
+                    return responders.equals(Set.of(names));
+                });
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.doudou.http.socket;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,9 +133,7 @@ class PoolTest {
                                         got.add("interrupted");
                                     }
                                 });
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
         return got;
     }
 

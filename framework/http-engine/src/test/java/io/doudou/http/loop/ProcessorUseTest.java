@@ -46,9 +46,7 @@ class ProcessorUseTest {
         var handler = Thread.startVirtualThread(this::compute);
         begun.await();
         assertThat(isComputing(handler)).isFalse();
-        while (!isComputing(handler)) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> isComputing(handler));
     }
 
     @Test

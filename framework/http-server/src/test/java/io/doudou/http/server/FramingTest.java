@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Responses end at exactly the right byte: on a connection that is used again, a client takes any
@@ -138,7 +139,7 @@ class FramingTest {
             stuck.awaitEntry();
             clock.advance(Duration.ofMillis(51));
             assertThat(client.readResponse().status()).isEqualTo(504);
-            closed.join();
+            closed.orTimeout(1, TimeUnit.MINUTES).join();
             // Twice, because the first response may overtake late bytes from the handler.
             assertThat(client.get("/nowhere").statusLine()).isEqualTo("HTTP/1.1 404 Not Found");
             assertThat(client.get("/nowhere").statusLine()).isEqualTo("HTTP/1.1 404 Not Found");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -30,6 +31,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
  * for which RFC 9113 leaves the choice.
  */
 @Tag("system")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class Http2ConformanceTest {
 
     /**

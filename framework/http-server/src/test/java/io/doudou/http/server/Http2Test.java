@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Tests HTTP/2 with and without TLS, including hostile clients. */
 class Http2Test {
@@ -103,7 +104,8 @@ class Http2Test {
             responses.add(http2.sendAsync(request.build(), BodyHandlers.ofString()));
         }
         for (int i = 0; i < responses.size(); i++) {
-            assertThat(responses.get(i).join().body()).isEqualTo("" + i);
+            assertThat(responses.get(i).orTimeout(1, TimeUnit.MINUTES).join().body())
+                    .isEqualTo("" + i);
         }
     }
 

@@ -9,6 +9,7 @@ import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -224,7 +225,7 @@ final class ControlPlane implements AutoCloseable {
 
     private static void kill(Process process) {
         process.destroyForcibly();
-        process.onExit().join();
+        Processes.awaitEnd(process);
     }
 
     @Override

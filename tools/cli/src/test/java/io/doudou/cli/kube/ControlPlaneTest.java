@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The files of {@code doudou svc push} and the registry, with a real API server. Its build takes
@@ -43,6 +44,7 @@ class ControlPlaneTest {
     @TempDir private Path folder;
 
     @BeforeAll
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     static void start() {
         cluster = new ControlPlane(server);
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.condition.OS;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** An interrupt ends the wait for a program that would run for a long time. */
 @DisabledOnOs(OS.WINDOWS)
@@ -35,7 +36,14 @@ class SystemShellTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(outcome.succeeded()).isFalse();
-        assertThat(child.join().onExit().join().isAlive()).isFalse();
+        assertThat(
+                        child.orTimeout(1, TimeUnit.MINUTES)
+                                .join()
+                                .onExit()
+                                .orTimeout(1, TimeUnit.MINUTES)
+                                .join()
+                                .isAlive())
+                .isFalse();
     }
 
     @Test

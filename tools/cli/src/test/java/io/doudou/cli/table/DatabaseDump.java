@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.data.Dialect;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -83,11 +85,15 @@ final class DatabaseDump {
     }
 
     private static List<String> run(String... command) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        // This charset tells all bytes apart.
-        var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-        assertThat(process.waitFor()).as(text).isZero();
-        return text.lines().toList();
+        var file = Files.createTempFile("doudou-dump-", "");
+        try {
+            var result = Processes.run(new ProcessBuilder(command), file);
+            assertThat(result.status()).as(result.output()).isZero();
+            // This charset tells all bytes apart.
+            return Files.readString(file, StandardCharsets.ISO_8859_1).lines().toList();
+        } finally {
+            Files.delete(file);
+        }
     }
 
     private static List<String> queryEach(Connection connection, String queries)

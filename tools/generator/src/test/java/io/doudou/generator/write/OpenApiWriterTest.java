@@ -6,6 +6,7 @@ import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Wire;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 
@@ -56,13 +57,10 @@ class OpenApiWriterTest {
         var document = folder.resolve("document.json");
         Files.writeString(document, OpenApiWriter.write(SampleService.model(), dialect));
 
-        var process =
-                new ProcessBuilder(validator.toString(), document.toString())
-                        .redirectErrorStream(true)
-                        .start();
-        var output = new String(process.getInputStream().readAllBytes());
+        var process = Processes.run(new ProcessBuilder(validator.toString(), document.toString()));
+        var output = process.output();
 
-        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(process.status()).as(output).isZero();
     }
 
     @Test
