@@ -1,5 +1,6 @@
 package io.doudou.installed;
 
+import io.doudou.testkit.process.Processes;
 import io.doudou.testkit.RequiredTool;
 
 import java.io.File;
@@ -62,7 +63,7 @@ final class InstalledRelease {
         environment.put("MAVEN_OPTS", mavenOptions());
         // Without it the command builds its caches in the background, and outlives the test.
         environment.put("CI", "true");
-        return Finished.run(builder).successfulOutput();
+        return Processes.run(builder).successfulOutput();
     }
 
     /** The command line that starts the installed command, for a process that keeps running. */

@@ -1,5 +1,7 @@
 package io.doudou.installed;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.DatabaseServer;
@@ -29,6 +31,7 @@ import java.util.List;
 
 /** A project with a database, migrations and a login, from {@code svc init} to production. */
 @Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class PackedProjectTest {
 
     @TempDir Path home;

@@ -1,5 +1,7 @@
 package io.doudou.installed;
 
+import java.time.Duration;
+import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +11,8 @@ import java.nio.file.Path;
 record ReleaseZip(Path file) {
 
     static final Path SOURCE_TREE = Path.of("../..").toAbsolutePath().normalize();
+
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
     /** That of the last commit. */
     static ReleaseZip current() throws IOException, InterruptedException {
@@ -38,6 +42,6 @@ record ReleaseZip(Path file) {
 
     private static String lastLine(String... command) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(SOURCE_TREE.toFile());
-        return Finished.run(builder).successfulOutput().lines().toList().getLast();
+        return Processes.run(builder, BUILD_TIMEOUT).successfulOutput().lines().toList().getLast();
     }
 }

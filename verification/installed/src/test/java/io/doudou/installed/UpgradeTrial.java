@@ -1,5 +1,6 @@
 package io.doudou.installed;
 
+import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.FreePort;
@@ -172,7 +173,7 @@ final class UpgradeTrial {
                             + "service/target/classes";
             var start = new ProcessBuilder(JAVA, "-cp", classPath, "shop.service.Main", "--port=0");
 
-            var run = Finished.run(start.directory(project.toFile()));
+            var run = Processes.run(start.directory(project.toFile()));
 
             assertThat(run.status()).as(run.output()).isOne();
             assertThat(run.output())

@@ -19,15 +19,29 @@ public final class Processes {
     private static final Duration END_TIMEOUT = Duration.ofMinutes(1);
 
     /** How a program has ended; its output includes the error output. */
-    public record Result(int status, String output) {}
+    public record Result(int status, String output) {
+
+        /** The output; fails with it unless the status is 0. */
+        public String successfulOutput() {
+            if (status != 0) {
+                throw new AssertionError("the program ended with status " + status + ":\n" + output);
+            }
+            return output;
+        }
+    }
 
     private Processes() {}
 
     /** Runs a program without input to its end; kills it after five minutes or an interrupt. */
     public static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
+        return run(builder, TIMEOUT);
+    }
+
+    /** The same with another limit. */
+    public static Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
         var file = Files.createTempFile("doudou-output-", "");
         try {
-            return run(builder, file);
+            return run(builder, file, limit);
         } finally {
             file.toFile().delete();
         }
@@ -36,21 +50,27 @@ public final class Processes {
     /** The output goes to a file, because reading from a pipe could not be interrupted. */
     public static Result run(ProcessBuilder builder, Path file)
             throws IOException, InterruptedException {
+        return run(builder, file, TIMEOUT);
+    }
+
+    private static Result run(ProcessBuilder builder, Path file, Duration limit)
+            throws IOException, InterruptedException {
         var process = builder.redirectErrorStream(true).redirectOutput(file.toFile()).start();
         try {
             process.getOutputStream().close();
-            var hasEnded = process.waitFor(TIMEOUT);
+            var hasEnded = process.waitFor(limit);
             var output = new String(Files.readAllBytes(file), UTF_8);
             if (!hasEnded) {
                 throw new AssertionError(
                         "%s did not end within %s: %s"
                                 .formatted(
                                         builder.command().getFirst(),
-                                        Durations.format(TIMEOUT),
+                                        Durations.format(limit),
                                         output));
             }
             return new Result(process.exitValue(), output);
         } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
     }
