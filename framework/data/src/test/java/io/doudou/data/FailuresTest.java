@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Database failures map to exceptions that tell the caller how to recover. */
@@ -105,8 +104,7 @@ class FailuresTest {
     @ParameterizedTest
     @EnumSource(names = "H2")
     void aConflictingTransactionIsRetried(Dialect dialect) throws Exception {
-        try (var database = Database.at(Databases.create(dialect));
-                var users = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var database = Database.at(Databases.create(dialect))) {
             var sql = database.jooq();
             sql.execute("create table account (balance int)");
             sql.execute("insert into account values (10)");
@@ -121,14 +119,12 @@ class FailuresTest {
                                     runs.incrementAndGet();
                                     var balance = sql.fetchValue("select balance from account");
                                     bothHaveRead.countDown();
-                                    bothHaveRead.await();
+                                    Bounded.await(bothHaveRead);
                                     sql.execute("update account set balance = ? + 1", balance);
                                 });
                         return null;
                     };
-            for (var user : users.invokeAll(List.of(deposit, deposit))) {
-                user.get();
-            }
+            Bounded.all(List.of(deposit, deposit));
             assertThat(sql.fetchValue("select balance from account")).isEqualTo(12);
             assertThat(runs).hasValue(3);
         }

@@ -6,7 +6,6 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 /** Opens an H2 file as a kill would leave it, many times, while transactions commit. */
-@Timeout(300)
 class H2CrashImageTest {
 
     private static final int IMAGES = 400;
@@ -32,14 +30,17 @@ class H2CrashImageTest {
     @Test
     void noImageHasAPartOfATransaction() throws Exception {
         // Without the retention the file stays small enough to copy.
-        try (var database = Database.at("jdbc:h2:" + folder.resolve("db") + ";RETENTION_TIME=0");
-                var threads = Executors.newFixedThreadPool(WRITERS)) {
+        try (var database = Database.at("jdbc:h2:" + folder.resolve("db") + ";RETENTION_TIME=0")) {
             run(database, "create table a(id int primary key, k int)", "create index a_k on a(k)");
             run(database, "create table b(id int primary key)");
             var store = database.jdbc(H2CrashImageTest::store);
             var writers =
                     IntStream.range(0, WRITERS)
-                            .mapToObj(id -> threads.submit(() -> write(database, id)))
+                            .mapToObj(
+                                    id ->
+                                            Bounded.started(
+                                                    Thread.ofPlatform().daemon(),
+                                                    Executors.callable(() -> write(database, id))))
                             .toList();
             try {
                 for (int i = 0; i < IMAGES; i++) {
@@ -55,7 +56,7 @@ class H2CrashImageTest {
                 isOver = true;
             }
             for (var writer : writers) {
-                writer.get();
+                Bounded.result(writer);
             }
         }
     }

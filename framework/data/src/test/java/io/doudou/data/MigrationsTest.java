@@ -14,7 +14,6 @@ import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 
 /**
  * Migrations run at startup. This test runs in isolation, because SQLite waits only three seconds
@@ -51,11 +48,7 @@ class MigrationsTest {
     void programsThatStartTogetherApplyEachMigrationOnce(Dialect dialect) throws Exception {
         var settings = settings(Databases.create(dialect));
         Callable<Long> start = () -> rows(settings);
-        try (var programs = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var rows : programs.invokeAll(Stream.generate(() -> start).limit(3).toList())) {
-                assertThat(rows.get()).isEqualTo(1);
-            }
-        }
+        assertThat(Bounded.all(Collections.nCopies(3, start))).containsOnly(1L);
     }
 
     @Tag("system")
@@ -136,7 +129,6 @@ class MigrationsTest {
     }
 
     @Tag("system")
-    @Timeout(120)
     @ParameterizedTest
     @ValueSource(strings = {"read committed", "serializable"})
     void anIndexIsBuiltConcurrently(String isolation, @TempDir Path resources) throws Exception {
@@ -165,11 +157,7 @@ class MigrationsTest {
                         Thread.currentThread().setContextClassLoader(loader);
                         return rows(settings(url));
                     };
-            try (var programs = Executors.newVirtualThreadPerTaskExecutor()) {
-                for (var rows : programs.invokeAll(Collections.nCopies(3, start))) {
-                    assertThat(rows.get()).isOne();
-                }
-            }
+            assertThat(Bounded.all(Collections.nCopies(3, start))).containsOnly(1L);
             var valid = "select indisvalid from pg_index where indexrelid = 'shelf_id'::regclass";
             assertThat(database.jooq().fetchValue(valid)).isEqualTo(true);
         }

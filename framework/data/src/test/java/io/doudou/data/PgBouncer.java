@@ -87,6 +87,6 @@ final class PgBouncer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        Bounded.kill(process);
     }
 }

@@ -18,19 +18,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 /** A program behind PgBouncer in transaction mode needs no settings. */
 @Tag("system")
-@Timeout(120)
 class PgBouncerTest {
 
     @TempDir private Path folder;
@@ -69,10 +66,8 @@ class PgBouncerTest {
                     }
                     return books.count(noCondition());
                 };
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var count : threads.invokeAll(Collections.nCopies(6, work))) {
-                assertThat(count.get()).isGreaterThanOrEqualTo(20);
-            }
+        for (var count : Bounded.all(Collections.nCopies(6, work))) {
+            assertThat(count).isGreaterThanOrEqualTo(20);
         }
         assertThat(books.count(noCondition())).isEqualTo(120);
     }

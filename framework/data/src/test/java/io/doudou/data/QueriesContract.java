@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 /** Slices, keyset paging, single rows, locks and groups, on every database. */
@@ -186,10 +185,8 @@ abstract class QueriesContract {
                                                         id,
                                                         scores.lock(id).orElseThrow().points()
                                                                 + 1)));
-        try (var threads = Executors.newFixedThreadPool(4)) {
-            for (var done : threads.invokeAll(Collections.nCopies(40, increment))) {
-                done.get();
-            }
+        for (int round = 0; round < 10; round++) {
+            Bounded.all(Thread.ofPlatform().daemon(), Collections.nCopies(4, increment));
         }
         assertThat(scores.get(id)).contains(new Score(id, 40));
         assertThat(database.transaction(() -> scores.lock(id + 1))).isEmpty();

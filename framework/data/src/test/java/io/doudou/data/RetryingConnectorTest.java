@@ -40,7 +40,7 @@ class RetryingConnectorTest {
         connector.stop();
         ticker.advance(RetryingConnector.RETRY_INTERVAL);
 
-        assertThatThrownBy(connecting::get).hasCauseInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> Bounded.result(connecting)).hasCauseInstanceOf(SQLException.class);
         assertThat(connector.outage()).isEmpty();
     }
 

@@ -36,7 +36,7 @@ class RolledBackTest {
         // Inserts on another thread, as a request handler does.
         var handler =
                 Thread.ofVirtual().start(() -> BOOKS.insert(Book.of("Ivanhoe", "Scott", "7")));
-        handler.join();
+        Bounded.join(handler);
         Database.Action<RuntimeException> failing =
                 () -> {
                     BOOKS.deleteWhere(noCondition());

@@ -25,8 +25,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** The records that a DAO or a jOOQ query returns are the rows of the table, on every database. */
@@ -202,7 +202,8 @@ abstract class StoredRowsContract {
                 () -> {
                     try {
                         for (int user = 0; user < 100; user++) {
-                            together.arriveAndAwaitAdvance();
+                            together.awaitAdvanceInterruptibly(
+                                    together.arrive(), Bounded.SECONDS, TimeUnit.SECONDS);
                             loans.upsert(new Loan(user, 1, 14));
                         }
                         return true;
@@ -210,11 +211,7 @@ abstract class StoredRowsContract {
                         together.arriveAndDeregister();
                     }
                 };
-        try (var threads = Executors.newFixedThreadPool(4)) {
-            for (var done : threads.invokeAll(Collections.nCopies(4, writer))) {
-                done.get();
-            }
-        }
+        Bounded.all(Thread.ofPlatform().daemon(), Collections.nCopies(4, writer));
         assertThat(loans.count(noCondition())).isEqualTo(100);
     }
 }

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A program reads more rows than its memory can hold. */
@@ -39,13 +38,7 @@ class StreamedRowsTest {
         createLongView(url);
         var command = JavaLauncher.plainCommand(Program.class.getName(), MEMORY);
         command.add(url);
-        var program = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (var output = program.getInputStream()) {
-            assertThat(new String(output.readAllBytes(), StandardCharsets.UTF_8))
-                    .contains("characters: " + ALL_CHARS);
-        } finally {
-            program.destroyForcibly().waitFor();
-        }
+        assertThat(Bounded.output(command)).contains("characters: " + ALL_CHARS);
     }
 
     @Tag("system")

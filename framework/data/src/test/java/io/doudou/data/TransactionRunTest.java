@@ -7,7 +7,6 @@ import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
 import java.util.Random;
@@ -16,7 +15,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** How a transaction waits for others. */
-@Timeout(60)
 class TransactionRunTest {
 
     @AutoClose private final Database database = Databases.open(Dialect.H2);
@@ -41,7 +39,7 @@ class TransactionRunTest {
             assertThat(attempts).hasValue(attempt);
             ticker.advance(Duration.ofMillis(20L * attempt));
         }
-        assertThat(result.get()).isEqualTo(3);
+        assertThat(Bounded.result(result)).isEqualTo(3);
     }
 
     @Test
@@ -62,9 +60,9 @@ class TransactionRunTest {
 
     /** The result or the exception of a transaction on another thread. */
     private Object elsewhere(Transaction terms) {
-        return CompletableFuture.<Object>supplyAsync(
-                        () -> database.transaction(terms, () -> "done"))
-                .exceptionally(Throwable::getCause)
-                .join();
+        return Bounded.joined(
+                CompletableFuture.<Object>supplyAsync(
+                                () -> database.transaction(terms, () -> "done"))
+                        .exceptionally(Throwable::getCause));
     }
 }

@@ -3,6 +3,7 @@ package io.doudou.data.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -15,8 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** The table of leases, on each database. */
@@ -25,17 +24,13 @@ class LeaseTableTest {
     @ParameterizedTest
     @EnumSource(names = {"H2", "SQLITE"})
     void oneOfSeveralNodesGetsALease(Dialect dialect) throws Exception {
-        try (var database = Database.at(Databases.create(dialect));
-                var nodes = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var database = Database.at(Databases.create(dialect))) {
             var table = new LeaseTable(database);
             assertThat(table.read("shop/other").lease()).isEqualTo(Lease.NEW);
 
             var attempts =
                     IntStream.range(0, 6).mapToObj(node -> attempt(database, "node " + node));
-            var holders =
-                    nodes.invokeAll(attempts.toList()).stream()
-                            .map(Future::resultNow)
-                            .filter(name -> !name.isEmpty());
+            var holders = Bounded.all(attempts.toList()).stream().filter(name -> !name.isEmpty());
 
             var reading = table.read("shop/report");
             assertThat(holders).containsExactly(reading.lease().holder());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -14,7 +15,6 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Events of a program that is killed are delivered by the next one. */
 @Tag("system")
-@Timeout(90)
 class KilledProgramTest {
 
     @Test
@@ -37,11 +36,12 @@ class KilledProgramTest {
         var command = JavaLauncher.plainCommand(Program.class.getName());
         command.add(url);
         var program =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                Bounded.start(
+                        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
         try (var output = program.inputReader(StandardCharsets.UTF_8)) {
             awaitLine(output, "committed, delivering, and in the next transaction");
         } finally {
-            program.destroyForcibly().waitFor();
+            Bounded.kill(program);
         }
 
         try (var database = Database.at(url);
@@ -75,7 +75,7 @@ class KilledProgramTest {
                     () -> {
                         outbox.publish("orders", Message.of("undone"));
                         System.out.println("committed, delivering, and in the next transaction");
-                        new CountDownLatch(1).await();
+                        Bounded.await(new CountDownLatch(1));
                     });
         }
     }

@@ -21,7 +21,6 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,7 +31,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** The work that a backlog takes. The clock stands still, so that no poll adds to the counts. */
-@Timeout(120)
 class OutboxBacklogTest {
 
     private static final int EVENTS = 2000;

@@ -19,7 +19,6 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 
 import java.sql.Connection;
@@ -32,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Events are delivered if and only if their transaction commits. */
-@Timeout(60)
 abstract class OutboxContract {
 
     @Parameter private Dialect dialect;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Terms;
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.StatementRefused;
 import io.doudou.testkit.Messaging;
@@ -13,7 +14,6 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -22,9 +22,9 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 /** Publishing to a new database, whose tables are not there yet. */
-@Timeout(120)
 class OutboxStartTest {
 
     @TempDir private Path folder;
@@ -45,8 +45,8 @@ class OutboxStartTest {
                 // Longer than publishing waits for a database that is down.
                 Thread.startVirtualThread(publishing).join(Duration.ofSeconds(4));
                 lock.execute("rollback");
-                publishing.get();
-                assertThat(got.take()).isEqualTo("1");
+                Bounded.result(publishing);
+                assertThat(got.poll(Bounded.SECONDS, TimeUnit.SECONDS)).isEqualTo("1");
             }
         }
     }

@@ -13,6 +13,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -22,7 +23,6 @@ import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
 /** What the queues of an outbox do about outages, crashes and absent subscribers. */
-@Timeout(120)
 class QueueTroubleTest {
 
     private static final Terms BILLING = Terms.queue("billing");
@@ -56,11 +55,11 @@ class QueueTroubleTest {
                 "orders",
                 _ -> {
                     begun.countDown();
-                    new CountDownLatch(1).await();
+                    Bounded.await(new CountDownLatch(1));
                 },
                 Terms.alone().drain(Duration.ZERO));
         program.publish("a1", "a2");
-        begun.await();
+        Bounded.await(begun);
         program.broker.close();
         program.outbox.flush();
         program.close();

@@ -5,6 +5,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
+import io.doudou.data.Bounded;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unreachable;
 
@@ -37,7 +38,7 @@ final class RefusingBroker implements Broker {
     }
 
     void awaitBlocked() throws InterruptedException {
-        blocked.await();
+        Bounded.await(blocked);
     }
 
     void release() {
@@ -64,7 +65,7 @@ final class RefusingBroker implements Broker {
     private void awaitRelease() {
         blocked.countDown();
         try {
-            released.await();
+            Bounded.await(released);
         } catch (InterruptedException stopped) {
             throw new Cancelled("stopped", stopped);
         }

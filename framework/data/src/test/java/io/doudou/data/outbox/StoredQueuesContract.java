@@ -18,7 +18,6 @@ import io.doudou.testkit.Messaging;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 
 import java.time.Duration;
@@ -27,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /** The statements by which each database keeps queues and scheduled events. */
-@Timeout(120)
 abstract class StoredQueuesContract {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

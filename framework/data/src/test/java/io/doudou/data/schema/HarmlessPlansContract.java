@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Dialect;
 
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -443,8 +443,7 @@ abstract class HarmlessPlansContract {
                         .mapToObj(n -> recordWith("item" + n, index, ID, "`n`, `kind`: `INT`"))
                         .toArray(RecordDescription[]::new);
         var together = new CyclicBarrier(4);
-        try (var schema = new TestSchema(dialect);
-                var programs = Executors.newFixedThreadPool(4)) {
+        try (var schema = new TestSchema(dialect)) {
             Callable<Boolean> start =
                     () -> {
                         try (var database = Database.at(schema.url)) {
@@ -454,9 +453,8 @@ abstract class HarmlessPlansContract {
                             return true;
                         }
                     };
-            for (var started : programs.invokeAll(Collections.nCopies(4, start))) {
-                assertThat(started.get()).isTrue();
-            }
+            assertThat(Bounded.all(Thread.ofPlatform().daemon(), Collections.nCopies(4, start)))
+                    .containsOnly(true);
             schema.assertMatches(items);
         }
     }

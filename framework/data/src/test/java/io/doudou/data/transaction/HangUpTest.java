@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.call.Uninterruptible;
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -14,7 +15,6 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +31,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A handler's virtual thread is interrupted when its caller hangs up. */
-@Timeout(120)
 class HangUpTest {
 
     private static final long SEED = Long.getLong("doudou.fuzz.seed", new Random().nextLong());
@@ -89,7 +88,9 @@ class HangUpTest {
                 await(() -> running.getCount() == 0 || handler.isDone());
                 LockSupport.parkNanos(random.nextInt(3_000_000));
                 thread.interrupt();
-                assertThat(handler.get()).as("seed %d", SEED).isInstanceOf(Cancelled.class);
+                assertThat(Bounded.result(handler))
+                        .as("seed %d", SEED)
+                        .isInstanceOf(Cancelled.class);
             }
             assertThat(PostingDao.of(database).select(noCondition()))
                     .extracting(Posting::id)
@@ -137,7 +138,7 @@ class HangUpTest {
                     };
             var early = new FutureTask<>(computing);
             Thread.startVirtualThread(early);
-            assertThat(early.get()).isInstanceOf(Cancelled.class);
+            assertThat(Bounded.result(early)).isInstanceOf(Cancelled.class);
             assertThat(jooq.fetch(SESSIONS).getValues(0, Integer.class)).containsAll(before);
 
             var late =
@@ -145,7 +146,7 @@ class HangUpTest {
             var thread = Thread.startVirtualThread(late);
             await(() -> jooq.fetch(SESSIONS + " and wait_event = 'PgSleep'").isNotEmpty());
             thread.interrupt();
-            assertThat(late.get()).isInstanceOf(Cancelled.class);
+            assertThat(Bounded.result(late)).isInstanceOf(Cancelled.class);
             // The server keeps the session that sleeps, and the pool opens one more.
             await(() -> jooq.fetch(SESSIONS).size() > POOL_SIZE);
             assertThat(jooq.fetch(SESSIONS).getValues(0, Integer.class)).containsAll(before);

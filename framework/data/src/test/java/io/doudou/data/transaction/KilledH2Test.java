@@ -3,13 +3,13 @@ package io.doudou.data.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.jooq.impl.DSL.noCondition;
 
+import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
 import io.doudou.testkit.JavaLauncher;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The default database keeps each confirmed commit, and no part of another, through kill -9. */
-@Timeout(300)
 class KilledH2Test {
 
     private static final int KILLS = 2;
@@ -51,10 +50,10 @@ class KilledH2Test {
                 JavaLauncher.plainCommand(Program.class.getName(), "-Dh2.bindAddress=127.0.0.1");
         command.add(Integer.toString(round));
         var program =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+                Bounded.start(
+                        new ProcessBuilder(command)
+                                .directory(folder.toFile())
+                                .redirectErrorStream(true));
         var confirmed = new HashSet<Long>();
         var others = new StringBuilder();
         try (var output = program.inputReader(StandardCharsets.UTF_8)) {
@@ -69,7 +68,7 @@ class KilledH2Test {
                     }
                 }
             } finally {
-                program.destroyForcibly().waitFor();
+                Bounded.kill(program);
             }
         }
         return confirmed;

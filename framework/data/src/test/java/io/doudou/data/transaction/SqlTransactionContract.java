@@ -17,7 +17,6 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 
 import java.sql.Connection;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** SQL that begins or ends a transaction, or has several statements, loses no other write. */
-@Timeout(120)
 abstract class SqlTransactionContract {
 
     private static final String INSERT = "insert into posting values (1, 0)";

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.jooq.impl.DSL.noCondition;
 
+import io.doudou.data.Bounded;
 import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
@@ -23,7 +24,6 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 
 import java.sql.Connection;
@@ -40,7 +40,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** The cases that the programs of {@link ModelContract} do not reach. */
-@Timeout(120)
 abstract class TransactionContract {
 
     @Parameter Dialect dialect;
@@ -117,7 +116,7 @@ abstract class TransactionContract {
                     eventually(() -> hasRead.get() || waitsForItsTurn(thread));
                 };
         database.transaction(terms, () -> leave(1, overlap));
-        second.get();
+        Bounded.result(second);
         assertThat(ids()).hasSize(1);
     }
 
@@ -246,9 +245,12 @@ abstract class TransactionContract {
     }
 
     private static void insertOnAnotherThread(org.jooq.Configuration configuration, long id) {
-        CompletableFuture.runAsync(
-                        () -> configuration.dsl().execute("insert into posting values (?, 0)", id))
-                .join();
+        Bounded.joined(
+                CompletableFuture.runAsync(
+                        () ->
+                                configuration
+                                        .dsl()
+                                        .execute("insert into posting values (?, 0)", id)));
     }
 
     @Test
