@@ -15,6 +15,8 @@ module io.doudou.data {
     requires com.zaxxer.hikari;
     // Only programs with an H2 file need it.
     requires static com.h2database;
+    // Only programs with SQLite have it.
+    requires static org.xerial.sqlitejdbc;
     // For the JUnit extension in users' tests.
     requires static org.junit.jupiter.api;
 

@@ -2,6 +2,8 @@ package io.doudou.data;
 
 import com.zaxxer.hikari.util.DriverDataSource;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.PrintWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,6 +21,7 @@ final class DriverSource implements DataSource {
 
     private final DatabaseAddress address;
     private final DataSource driver;
+    private final @Nullable SqliteConnections sqlite;
     private final AtomicBoolean isVersionChecked = new AtomicBoolean();
 
     private volatile boolean isBehindPooler;
@@ -29,6 +32,10 @@ final class DriverSource implements DataSource {
     DriverSource(DatabaseAddress address) {
         this.address = address;
         this.driver = driver(address);
+        this.sqlite =
+                Dialect.ofUrl(address.url()) == Dialect.SQLITE
+                        ? new SqliteConnections(address.url())
+                        : null;
     }
 
     private static DataSource driver(DatabaseAddress address) {
@@ -48,6 +55,9 @@ final class DriverSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
+        if (sqlite != null) {
+            return sqlite.open(this::connect);
+        }
         return H2File.isFile(address.url()) ? connectToH2File() : connect();
     }
 
