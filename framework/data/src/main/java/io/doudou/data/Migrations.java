@@ -1,19 +1,25 @@
 package io.doudou.data;
 
+import io.doudou.fault.Cancelled;
+import io.doudou.time.Ticker;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
+import javax.sql.DataSource;
+
 /**
- * Applies migrations with Flyway. Flyway locks the database, so if several processes start
- * together, one migrates and the others wait. Flyway is an optional dependency and is therefore
- * called by reflection.
+ * Applies migrations with Flyway. If several processes start together, one migrates and the others
+ * wait: for Flyway's lock on a server, and for a {@link MigrationLock} on H2 and SQLite. Flyway is
+ * an optional dependency and is therefore called by reflection.
  *
  * @param libraries the class loader with Flyway
  */
@@ -51,7 +57,13 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                     null);
         }
         try {
-            migrate(flyway());
+            var flyway = flyway();
+            if (dialect.isEmbedded()) {
+                // Flyway's connections wait for SQLite's locks in native code.
+                new PlatformThreads("doudou-migrations").call(() -> migrateAlone(flyway));
+            } else {
+                migrate(flyway);
+            }
         } catch (InvocationTargetException failure) {
             if (!MariaDbTls.isMissing(failure) || !MariaDbTls.isOptional(address)) {
                 throw failed(failure.getCause());
@@ -120,6 +132,47 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
 
     private Connection connect() throws SQLException {
         return DriverManager.getConnection(address.url(), address.credentials());
+    }
+
+    private boolean migrateAlone(Object flyway) throws ReflectiveOperationException {
+        var configuration = call(flyway, "getConfiguration");
+        int seconds = (int) setting(configuration, "getLockRetryCount");
+        // For Flyway, a negative count means no limit.
+        var limit = Duration.ofSeconds(seconds < 0 ? Long.MAX_VALUE : seconds);
+        try (var connection = connectAsFlyway(configuration);
+                var _ = MigrationLock.take(connection, dialect, limit, Ticker.system())) {
+            migrate(flyway);
+            return true;
+        } catch (SQLException failure) {
+            throw failed(failure);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new Cancelled("interrupted before the migrations", interrupted);
+        }
+    }
+
+    /** Flyway's environment variables may name other credentials and another number of retries. */
+    private Connection connectAsFlyway(Object configuration)
+            throws ReflectiveOperationException, SQLException, InterruptedException {
+        var source = (DataSource) setting(configuration, "getDataSource");
+        int retries = (int) setting(configuration, "getConnectRetries");
+        long secondsMax = (int) setting(configuration, "getConnectRetriesInterval");
+        for (long seconds = 1; ; seconds = Math.min(2 * seconds, secondsMax)) {
+            try {
+                return source.getConnection();
+            } catch (SQLException failure) {
+                if (retries-- <= 0) {
+                    throw failure;
+                }
+                Ticker.system().sleep(Duration.ofSeconds(seconds));
+            }
+        }
+    }
+
+    private Object setting(Object configuration, String getter)
+            throws ReflectiveOperationException {
+        var method = api("configuration.Configuration").getMethod(getter);
+        return Objects.requireNonNull(method.invoke(configuration));
     }
 
     private void migrate(Object flyway) throws ReflectiveOperationException {
