@@ -223,7 +223,7 @@ public abstract class Dao<R, K> {
      * Returns one page of the rows that match the condition, and their total number. Rows that the
      * order leaves equal are sorted by key, in the direction of its last part.
      *
-     * @throws IllegalArgumentException if the size exceeds {@link DatabaseOptions#PAGE_SIZE_MAX};
+     * @throws IllegalArgumentException if the page exceeds {@link DatabaseOptions#PAGE_SIZE_MAX};
      *     services respond with 400
      */
     public final PageOf<R> page(Condition where, Page page, OrderField<?>... order) {

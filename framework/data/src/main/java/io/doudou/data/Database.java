@@ -51,7 +51,7 @@ public final class Database implements Resource {
     private final CurrentSession sessions = new CurrentSession();
     private final SerialTurns serialTurns;
     private final CommitTurns commitTurns;
-    private final int pageSizeMax;
+    private final PageLimit pageLimit;
     private final Ticker ticker = Ticker.system();
     private final Random jitter = new Random();
 
@@ -69,9 +69,9 @@ public final class Database implements Resource {
             DatabaseAddress address,
             int connectionsMax,
             Duration timeout,
-            int pageSizeMax) {
+            PageLimit pageLimit) {
         this.name = name;
-        this.pageSizeMax = pageSizeMax;
+        this.pageLimit = pageLimit;
         this.address = address;
         this.dialect = Dialect.ofUrl(address.url());
         this.serialTurns = new SerialTurns(dialect, timeout);
@@ -127,7 +127,7 @@ public final class Database implements Resource {
                         address,
                         settings.get(DatabaseOptions.CONNECTIONS_MAX),
                         settings.get(DatabaseOptions.CONNECTION_TIMEOUT),
-                        settings.get(DatabaseOptions.PAGE_SIZE_MAX));
+                        PageLimit.of(settings));
         if (settings.get(DatabaseOptions.SQL_LOG)) {
             boolean showsValues = settings.get(DatabaseOptions.SQL_LOG_VALUES);
             database.addListener(new StatementLog(database.dialect, showsValues, database.ticker));
@@ -142,7 +142,7 @@ public final class Database implements Resource {
                 new DatabaseAddress(url, "", "").forPool(),
                 DatabaseOptions.CONNECTIONS_MAX.fallback(),
                 DatabaseOptions.CONNECTION_TIMEOUT.fallback(),
-                DatabaseOptions.PAGE_SIZE_MAX.fallback());
+                PageLimit.of(Settings.none()));
     }
 
     private static ConnectionPool pool(
@@ -165,9 +165,8 @@ public final class Database implements Resource {
         return dialect;
     }
 
-    /** The most rows that a page may have. */
-    int pageSizeMax() {
-        return pageSizeMax;
+    PageLimit pageLimit() {
+        return pageLimit;
     }
 
     /**

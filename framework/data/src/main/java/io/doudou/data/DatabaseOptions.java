@@ -66,7 +66,8 @@ public final class DatabaseOptions {
 
     /**
      * The most rows that a page may have; a request for more gets status 400. A larger number lets
-     * each caller take more memory and database time.
+     * each caller take more memory and database time. The default limits only requests; a value
+     * that you set also limits jobs, receivers and all other code.
      */
     public static final Option<Integer> PAGE_SIZE_MAX =
             Option.integer("GDD_DB_PAGE_SIZE_MAX", 10_000).atLeast(1);

@@ -6,8 +6,8 @@ import io.doudou.api.Api;
  * A page request: which page of a result to return.
  *
  * @param number the page number, starting at 1
- * @param size the rows per page; 0 only counts the rows. A DAO refuses more than {@link
- *     DatabaseOptions#PAGE_SIZE_MAX}.
+ * @param size the rows per page; 0 only counts the rows. {@link DatabaseOptions#PAGE_SIZE_MAX}
+ *     limits it.
  */
 @Api
 public record Page(int number, int size) {

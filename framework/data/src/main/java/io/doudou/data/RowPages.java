@@ -34,12 +34,12 @@ final class RowPages<R> {
     }
 
     PageOf<R> page(Condition where, Page page, OrderField<?>[] order) {
-        checkSize(page.size(), 0);
+        search.database().pageLimit().check(page, () -> search.count(where));
         return search.page(where, page, total(order));
     }
 
     List<R> slice(Condition where, int limit, long offset, OrderField<?>[] order) {
-        checkSize(limit, 0);
+        search.database().pageLimit().check(limit, 0);
         if (offset < 0) {
             throw new PageRefused("the offset must be at least 0, but is " + offset);
         }
@@ -47,7 +47,7 @@ final class RowPages<R> {
     }
 
     CursorPage<R> after(Condition where, String cursor, int size, OrderField<?>[] order) {
-        checkSize(size, 1);
+        search.database().pageLimit().check(size, 1);
         var keyset = new Keyset(fields, columns, search.database().dialect(), total(order));
         // The extra row tells whether another page follows.
         var rows =
@@ -65,14 +65,6 @@ final class RowPages<R> {
                 rows.size() > size
                         ? Optional.of(keyset.cursor(rows.get(size - 1).position()))
                         : Optional.empty());
-    }
-
-    private void checkSize(int size, int min) {
-        int max = search.database().pageSizeMax();
-        if (size < min || size > max) {
-            throw new PageRefused(
-                    "a page has %d to %d rows, but %d were requested".formatted(min, max, size));
-        }
     }
 
     /**
