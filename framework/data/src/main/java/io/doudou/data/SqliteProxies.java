@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -35,14 +36,21 @@ final class SqliteProxies {
     /** With {@code explicit_readonly}, the driver commits and begins inside of a statement. */
     private final boolean mayRepeat;
 
-    private SqliteProxies(Connection driver, SqliteWaits waits, boolean mayRepeat) {
+    /** With a {@code transaction_mode}, the begin that follows each commit and rollback waits. */
+    private final boolean beginsAtOnce;
+
+    /** Whether a statement has run since the last commit or rollback. */
+    private volatile boolean isUsed;
+
+    private SqliteProxies(Connection driver, SqliteWaits waits, String url) {
         this.driver = driver;
         this.waits = waits;
-        this.mayRepeat = mayRepeat;
+        this.mayRepeat = !url.contains("explicit_readonly");
+        this.beginsAtOnce = mayRepeat && !url.contains("transaction_mode");
     }
 
     static Connection of(Connection driver, SqliteWaits waits, String url) {
-        var proxies = new SqliteProxies(driver, waits, !url.contains("explicit_readonly"));
+        var proxies = new SqliteProxies(driver, waits, url.toLowerCase(Locale.ROOT));
         return proxy(Connection.class, driver, proxies::ofConnection);
     }
 
@@ -51,7 +59,9 @@ final class SqliteProxies {
         return switch (method.getName()) {
             case "createStatement" -> statement(call.run(), "");
             case "prepareStatement" -> statement(prepare(String.valueOf(sql), call), sql);
-            case "commit", "rollback", "setAutoCommit", "releaseSavepoint" -> ending(call);
+            case "commit", "rollback" -> end(method, call);
+            case "releaseSavepoint" -> waits.commit(call);
+            case "setAutoCommit" -> setAutoCommit(call);
             case "isValid" -> waits.uninterruptible(call);
             case "getMetaData" ->
                     call.run() instanceof DatabaseMetaData data
@@ -67,6 +77,22 @@ final class SqliteProxies {
             return waits.repeatable(call);
         }
         return TIMEOUT.matcher(sql).find() ? waits.withOwnTimeout(call) : waits.interruptible(call);
+    }
+
+    private @Nullable Object end(Method method, Call call) throws Throwable {
+        var result = beginsAtOnce ? waits.commit(call) : waits.uninterruptible(call);
+        if (method.getParameterCount() == 0) {
+            isUsed = false;
+            waits.released();
+        }
+        return result;
+    }
+
+    /**
+     * It commits an open transaction, but cannot be repeated: the driver changes its mode first.
+     */
+    private @Nullable Object setAutoCommit(Call call) throws Throwable {
+        return beginsAtOnce && (!isUsed || driver.getAutoCommit()) ? call.run() : ending(call);
     }
 
     private @Nullable Object ending(Call call) throws Throwable {
@@ -150,6 +176,7 @@ final class SqliteProxies {
                 throws Throwable {
             var sql = text == null ? prepared : text;
             boolean isSeveral = name.endsWith("Batch") || (text != null && name.endsWith("Update"));
+            isUsed = true;
             var result = run(sql, isSeveral, call);
             boolean commits = !QUERY.matcher(sql).lookingAt() && driver.getAutoCommit();
             commitsLate =

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
  * and the transaction that holds the lock never ends.
  *
  * Failing at once and retrying in a loop would free the carriers, but is wrong for many calls: a
- * batch or a script has been applied in part, a checkpoint reports no failure, a commit loses its
- * place before new readers, and a deadlock looks like any other wait. So SQLite still decides when
- * to wait, and the call runs on a platform thread while its virtual thread parks.
+ * batch or a script has been applied in part, a checkpoint reports no failure, and a deadlock looks
+ * like any other wait. So SQLite still decides when to wait, and the call runs on a platform thread
+ * while its virtual thread parks.
  *
  * Changing threads costs more than a small statement. A call that has no effect when it fails is
  * therefore tried on the virtual thread first, where the busy handler refuses to wait.
@@ -64,6 +64,15 @@ final class SqliteWaits {
 
     /** Runs a call that has no effect when it fails. An interrupt ends its wait. */
     @Nullable Object repeatable(Call call) throws Throwable {
+        return withoutWaiting(call, () -> interruptible(call));
+    }
+
+    /** Runs a commit, which leaves its transaction open when it fails. */
+    @Nullable Object commit(Call call) throws Throwable {
+        return withoutWaiting(call, () -> uninterruptible(call));
+    }
+
+    private @Nullable Object withoutWaiting(Call call, Call otherwise) throws Throwable {
         if (hasHandler && Thread.currentThread().isVirtual()) {
             var attempt = new Attempt(Patience.NONE);
             try {
@@ -74,7 +83,7 @@ final class SqliteWaits {
                 }
             }
         }
-        return interruptible(call);
+        return otherwise.run();
     }
 
     /** Runs a call once. An interrupt ends its wait. */
@@ -96,7 +105,7 @@ final class SqliteWaits {
         return failure.getErrorCode() == SQLITE_BUSY || failure.getErrorCode() == SQLITE_ERROR;
     }
 
-    /** Runs a call once, such as a commit, whose wait only the timeout ends. */
+    /** Runs a call once. Only the timeout ends its wait. */
     @Nullable Object uninterruptible(Call call) throws Throwable {
         return threads.<@Nullable Object, Throwable>call(
                 () -> new Attempt(Patience.UNTIL_TIMEOUT).run(call));

@@ -87,7 +87,7 @@ class SqliteWaitersTest {
                 };
         var keptInterrupt = new FutureTask<>(writer);
         var thread = Thread.startVirtualThread(keptInterrupt);
-        eventually(() -> runs(thread, "commit"));
+        eventually(() -> runs(thread, "uninterruptible"));
         thread.interrupt();
         execute(other, "rollback");
         assertThat(Bounded.result(keptInterrupt)).isTrue();
@@ -191,6 +191,7 @@ class SqliteWaitersTest {
                 behind(holder, WRITER, writes.getFirst());
                 behind(holder, READER + "; " + INSERT, () -> checkpoint(database));
             }
+            beginImmediately(url + "&transaction_mode=IMMEDIATE", url);
             migrate("jdbc:sqlite:%s/new.db?synchronous=off".formatted(arguments[0]));
             System.out.println("all have waited");
         }
@@ -243,6 +244,16 @@ class SqliteWaitersTest {
         private static boolean isWaiting(Thread worker) {
             return runs(worker, "pause")
                     || (runs(worker, "step") && runs(worker, "withConnectionTimeout"));
+        }
+
+        private static void beginImmediately(String url, String holderUrl) throws Exception {
+            try (var database = Database.at(url);
+                    var holder = DriverManager.getConnection(holderUrl)) {
+                Callable<Integer> delete =
+                        () -> database.transaction(() -> database.jooq().execute("delete from t"));
+                behind(holder, WRITER, delete);
+                assertThat(delete.call()).isZero();
+            }
         }
 
         private static void migrate(String url) throws Exception {
