@@ -74,7 +74,7 @@ final class SqliteWaits {
 
     private @Nullable Object withoutWaiting(Call call, Call otherwise) throws Throwable {
         if (hasHandler && Thread.currentThread().isVirtual()) {
-            var attempt = new Attempt(Patience.NONE);
+            var attempt = new Attempt(WaitMode.NONE);
             try {
                 return attempt.run(call);
             } catch (SQLException failure) {
@@ -88,7 +88,7 @@ final class SqliteWaits {
 
     /** Runs a call once. An interrupt ends its wait. */
     @Nullable Object interruptible(Call call) throws Throwable {
-        var attempt = new Attempt(Patience.UNTIL_INTERRUPT);
+        var attempt = new Attempt(WaitMode.UNTIL_INTERRUPT);
         try {
             return threads.<@Nullable Object, Throwable>call(() -> attempt.run(call));
         } catch (SQLException failure) {
@@ -108,7 +108,7 @@ final class SqliteWaits {
     /** Runs a call once. Only the timeout ends its wait. */
     @Nullable Object uninterruptible(Call call) throws Throwable {
         return threads.<@Nullable Object, Throwable>call(
-                () -> new Attempt(Patience.UNTIL_TIMEOUT).run(call));
+                () -> new Attempt(WaitMode.UNTIL_TIMEOUT).run(call));
     }
 
     /** Runs a call that reads or sets the timeout, which SQLite has only with its own handler. */
@@ -151,8 +151,8 @@ final class SqliteWaits {
 
     /** The busy handler. Calls on the unwrapped connection of the driver have no attempt. */
     private boolean retries(int earlierCalls) {
-        var attempt = ATTEMPT.isBound() ? ATTEMPT.get() : new Attempt(Patience.UNTIL_TIMEOUT);
-        if (attempt.patience == Patience.NONE) {
+        var attempt = ATTEMPT.isBound() ? ATTEMPT.get() : new Attempt(WaitMode.UNTIL_TIMEOUT);
+        if (attempt.mode == WaitMode.NONE) {
             attempt.wasRefused = true;
             return false;
         }
@@ -166,7 +166,7 @@ final class SqliteWaits {
 
     private boolean pause(Attempt attempt) {
         try {
-            if (attempt.patience == Patience.UNTIL_TIMEOUT) {
+            if (attempt.mode == WaitMode.UNTIL_TIMEOUT) {
                 Interrupts.deferring(() -> queue.pause(ticket));
             } else {
                 queue.pause(ticket);
@@ -175,7 +175,7 @@ final class SqliteWaits {
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             attempt.interrupt = interrupt;
-            return attempt.patience == Patience.UNTIL_TIMEOUT;
+            return attempt.mode == WaitMode.UNTIL_TIMEOUT;
         }
     }
 
@@ -185,7 +185,7 @@ final class SqliteWaits {
         @Nullable Object run() throws Throwable;
     }
 
-    private enum Patience {
+    private enum WaitMode {
         NONE,
         UNTIL_INTERRUPT,
         UNTIL_TIMEOUT
@@ -193,12 +193,12 @@ final class SqliteWaits {
 
     /** One run of a call, and what the busy handler did in it. */
     private static final class Attempt {
-        private final Patience patience;
+        private final WaitMode mode;
         private boolean wasRefused;
         private @Nullable InterruptedException interrupt;
 
-        Attempt(Patience patience) {
-            this.patience = patience;
+        Attempt(WaitMode mode) {
+            this.mode = mode;
         }
 
         @Nullable Object run(Call call) throws Throwable {
