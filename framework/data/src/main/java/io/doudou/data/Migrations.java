@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -38,6 +39,9 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
      * gives up. Its changes are rolled back, so it retries.
      */
     private static final int ATTEMPTS = 10;
+
+    /** H2's error codes for a database that is closed, or being closed as its process ends. */
+    private static final Set<Integer> H2_CLOSED = Set.of(90098, 90121);
 
     private static final String POSTGRES_SETTINGS =
             "org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension";
@@ -139,16 +143,25 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
         int seconds = (int) setting(configuration, "getLockRetryCount");
         // For Flyway, a negative count means no limit.
         var limit = Duration.ofSeconds(seconds < 0 ? Long.MAX_VALUE : seconds);
-        try (var connection = connectAsFlyway(configuration);
-                var _ = MigrationLock.take(connection, dialect, limit, Ticker.system())) {
-            migrate(flyway);
-            return true;
-        } catch (SQLException failure) {
-            throw failed(failure);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new Cancelled("interrupted before the migrations", interrupted);
+        for (int attempt = 1; ; attempt++) {
+            try (var connection = connectAsFlyway(configuration);
+                    var _ = MigrationLock.take(connection, dialect, limit, Ticker.system())) {
+                migrate(flyway);
+                return true;
+            } catch (SQLException failure) {
+                if (attempt == ATTEMPTS || !hasLostHost(failure)) {
+                    throw failed(failure);
+                }
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new Cancelled("interrupted before the migrations", interrupted);
+            }
         }
+    }
+
+    /** Whether the process that served a shared H2 file has ended, so that another may open it. */
+    private static boolean hasLostHost(SQLException failure) {
+        return Failures.isConnectionLost(failure) || H2_CLOSED.contains(failure.getErrorCode());
     }
 
     /** Flyway's environment variables may name other credentials and another number of retries. */
