@@ -57,7 +57,7 @@ function isJson(text) {
   try {
     JSON.parse(text);
     return true;
-  } catch (broken) {
+  } catch {
     return false;
   }
 }
