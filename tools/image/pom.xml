@@ -15,6 +15,27 @@
   <name>Doudou image</name>
   <description>The program that builds container images and pushes them; doudou svc push starts it.</description>
 
+  <!-- Jib asks for older releases of these. They are managed here, because only this program ships them. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpclient</artifactId>
+        <version>4.5.14</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpcore</artifactId>
+        <version>4.4.16</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.23.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <!-- Annotations of Jib name it; the compiler warns without. Jib brings it in any case. -->
     <dependency>
