@@ -45,7 +45,7 @@ record Unportable(Pattern pattern, String example, String instead) {
                             "Use 2>&1, ;; and numbered descriptors."),
                     of(
                             "\\[\\[? +(?:! +)?-v |\\bwait +-n|\\bshopt"
-                                + " .*(?:globstar|lastpipe|inherit_errexit)",
+                                    + " .*(?:globstar|lastpipe|inherit_errexit)",
                             "wait -n",
                             "Do without this feature of bash 4."),
                     of(
