@@ -17,7 +17,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <dependencies>
