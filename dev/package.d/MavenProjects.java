@@ -63,13 +63,13 @@ final class MavenProjects {
 
     void write() throws IOException {
         for (var library : KNOWN) {
-            add(project(library), USERS, List.of(dependency(library, "")));
+            add(project(library), USERS, dependencies(List.of(dependency(library, ""))));
         }
         for (var program : Programs.MODULES) {
-            add(program, OURS, List.of(dependency("io.doudou:doudou-" + program, "")));
+            add(program, OURS, program("io.doudou:doudou-" + program + ":" + build.version()));
         }
-        add("modules", OURS, modules());
-        add("scripts", OURS, scripts());
+        add("modules", OURS, dependencies(modules()));
+        add("scripts", OURS, dependencies(scripts()));
         var modules = written.stream().map(name -> element("module", name));
         writePom("asked", "all", OURS, element("modules", modules.collect(Collectors.joining())));
     }
@@ -93,6 +93,13 @@ final class MavenProjects {
     /** The folder with the jars of sources that the template asks for. */
     Path sources() {
         return build.contents("target/sources");
+    }
+
+    /** Imports the program's POM, because the versions that it manages are not transitive. */
+    private static String program(String module) {
+        var imported = dependency(module, element("type", "pom") + element("scope", "import"));
+        return element("dependencyManagement", dependencies(List.of(imported)))
+                + dependencies(List.of(dependency(module, "")));
     }
 
     /** All jars of Doudou, without the libraries that Maven downloads for their users. */
@@ -119,8 +126,7 @@ final class MavenProjects {
                 .toList();
     }
 
-    private void add(String name, String parent, List<String> dependencies) throws IOException {
-        var content = element("dependencies", String.join("\n", dependencies));
+    private void add(String name, String parent, String content) throws IOException {
         writePom("asked/" + name, name, parent, content);
         written.add(name);
     }
@@ -140,6 +146,10 @@ final class MavenProjects {
 
     private static String project(String library) {
         return library.replace(':', '-');
+    }
+
+    private static String dependencies(List<String> elements) {
+        return element("dependencies", String.join("\n", elements));
     }
 
     /** The element for {@code group:artifact[:version]}. */
