@@ -10,6 +10,7 @@
   <version>1</version>
 
   <properties>
+    <doudou.defaults>0.2.0</doudou.defaults>
     <doudou.main>hello.Hello</doudou.main>
   </properties>
 

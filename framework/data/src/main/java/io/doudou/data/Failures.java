@@ -50,6 +50,12 @@ final class Failures {
     /** As {@link #MYSQL_WRONG_TEXT}, where a column is compared. */
     private static final int MYSQL_COLLATIONS = 1267;
 
+    /** The same for three operands, as of {@code like ... escape} in MySQL 8.4. */
+    private static final int MYSQL_THREE_COLLATIONS = 1270;
+
+    /** The same for a parameter of a statement that the server has prepared. */
+    private static final int MYSQL_NO_CONVERSION = 3988;
+
     /** How SQLite's driver begins the message of a failed batch. */
     private static final Pattern BATCH_ENTRY = Pattern.compile("^batch entry \\d+: ");
 
@@ -158,9 +164,9 @@ final class Failures {
      */
     private static boolean isInvalidText(SQLException failure, String message) {
         return switch (failure.getErrorCode()) {
-            case MYSQL_TRUNCATED -> true;
+            case MYSQL_TRUNCATED, MYSQL_NO_CONVERSION -> true;
             case MYSQL_WRONG_TEXT -> message.contains("string value");
-            case MYSQL_COLLATIONS -> message.contains("COERCIBLE");
+            case MYSQL_COLLATIONS, MYSQL_THREE_COLLATIONS -> message.contains("COERCIBLE");
             default -> false;
         };
     }

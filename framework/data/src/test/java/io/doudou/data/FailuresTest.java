@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import java.sql.SQLException;
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -217,6 +219,15 @@ class FailuresTest {
             assertCallersFault(() -> words.select(WordTable.WORD.TWO_WORDS.eq(book)));
             assertCallersFault(() -> words.select(words.containing(book)));
         }
+    }
+
+    /** The server of the tests is older, and has other codes for this. */
+    @ParameterizedTest
+    @CsvSource({"1270, COERCIBLE, 400", "1270, IMPLICIT, 500", "3988, '', 400"})
+    void textThatMySql84CannotCompareIsAClientError(int code, String message, int status) {
+        var failure = Failures.ofCommit(new SQLException(message, "HY000", code));
+
+        assertThat(failure.fault().status()).isEqualTo(status);
     }
 
     @ParameterizedTest

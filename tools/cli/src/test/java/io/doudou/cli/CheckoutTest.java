@@ -1,8 +1,7 @@
 package io.doudou.cli;
 
+import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.cli.project.FileTree;
 import io.doudou.testkit.RequiredTool;
@@ -321,9 +320,8 @@ class CheckoutTest {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("LC_ALL", "C");
         environment.keySet().removeAll(List.of("MAVEN_OPTS", "MAVEN_ARGS"));
-        var process = builder.directory(folder.toFile()).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isEqualTo(status);
-        return output;
+        var result = Processes.run(builder.directory(folder.toFile()));
+        assertThat(result.status()).as(result.output()).isEqualTo(status);
+        return result.output();
     }
 }

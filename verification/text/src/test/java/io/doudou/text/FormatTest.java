@@ -1,5 +1,7 @@
 package io.doudou.text;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.googlejavaformat.java.Formatter;
@@ -22,7 +24,9 @@ class FormatTest {
     private final Formatter formatter =
             new Formatter(JavaFormatterOptions.builder().style(STYLE).build());
 
+    /** The first run in a clone formats every source. */
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everySourceIsFormatted() throws IOException {
         var clean = CleanTexts.load(CLEAN, formatterVersion());
         var wrong =

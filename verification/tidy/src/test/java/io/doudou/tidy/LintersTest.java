@@ -1,5 +1,7 @@
 package io.doudou.tidy;
 
+import io.doudou.testkit.process.Processes.Result;
+import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
@@ -19,7 +21,7 @@ import java.util.List;
 @Tag("system")
 class LintersTest {
 
-    private static final Finished CLEAN = new Finished(0, "");
+    private static final Result CLEAN = new Result(0, "");
 
     @TempDir private Path folder;
 
@@ -64,35 +66,35 @@ class LintersTest {
         assertFinds(actionlint(folder), "\"cpu\" is not defined");
     }
 
-    private static void assertFinds(Finished linter, String... findings) {
+    private static void assertFinds(Result linter, String... findings) {
         assertThat(linter.output()).contains(findings);
         assertThat(linter.status()).isEqualTo(1);
     }
 
-    private static Finished shellCheck(List<Path> scripts)
+    private static Result shellCheck(List<Path> scripts)
             throws IOException, InterruptedException {
         return lint(RequiredTool.debian("shellcheck"), scripts, "--norc", "--format=gcc", "-x");
     }
 
-    private static Finished actionlint(Path workflows) throws IOException, InterruptedException {
+    private static Result actionlint(Path workflows) throws IOException, InterruptedException {
         try (var files = Files.list(workflows)) {
             return lint(RequiredTool.conda("actionlint"), files.toList(), "-oneline");
         }
     }
 
     /** ESLint reads only files below its working directory, and fails if it finds none. */
-    private static Finished esLint(Path sources) throws IOException, InterruptedException {
+    private static Result esLint(Path sources) throws IOException, InterruptedException {
         var program = new RequiredTool("doudou-eslint", "dev/tools").require().toString();
         var rules = SourceTree.ROOT.resolve("dev/eslint/eslint.config.cjs").toString();
-        return Finished.run(
+        return Processes.run(
                 new ProcessBuilder(program, "-c", rules, ".").directory(sources.toFile()));
     }
 
-    private static Finished lint(RequiredTool linter, List<Path> files, String... options)
+    private static Result lint(RequiredTool linter, List<Path> files, String... options)
             throws IOException, InterruptedException {
         var program = new ProcessBuilder(linter.require().toString());
         program.command().addAll(List.of(options));
         files.forEach(file -> program.command().add(file.toString()));
-        return Finished.run(program.directory(SourceTree.ROOT.toFile()));
+        return Processes.run(program.directory(SourceTree.ROOT.toFile()));
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.tidy;
 
+import io.doudou.testkit.process.Processes.Result;
+import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
@@ -155,17 +157,17 @@ class TestScriptTest {
         Files.writeString(file, text);
     }
 
-    private Finished test(String... arguments) throws IOException, InterruptedException {
+    private Result test(String... arguments) throws IOException, InterruptedException {
         return run(root.resolve("dev/test").toString(), arguments);
     }
 
-    private Finished run(String program, String... arguments)
+    private Result run(String program, String... arguments)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(program).directory(root.toFile());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("HOME", folder.toString());
         builder.environment().put("PATH", folder.resolve("bin") + ":" + searchPath());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        return Finished.run(builder);
+        return Processes.run(builder);
     }
 }
