@@ -95,10 +95,11 @@ public final class Database implements Resource {
         if (!settings.get(DatabaseOptions.MIGRATE)) {
             return open(MAIN, address, settings);
         }
-        try (var _ = MemoryDatabase.keep(address)) {
+        try (var _ = MemoryDatabase.keep(address);
+                var file = SharedH2File.keep(address)) {
             var libraries = Database.class.getClassLoader();
             new Migrations(address, Dialect.ofUrl(address.url()), libraries).apply();
-            return open(MAIN, address, settings);
+            return file.handTo(open(MAIN, address, settings));
         }
     }
 

@@ -80,6 +80,15 @@ class MigrationsTest {
     }
 
     @Test
+    void theDefaultFileStaysOpenAfterItsMigrations(@TempDir Path folder) {
+        var url = DatabaseAddress.of(Settings.none(), folder).url();
+        try (var database = Database.of(settings(url))) {
+            // Closing drops this temporary table.
+            assertThat(database.jooq().fetch("select * from doudou_migration_lock")).isEmpty();
+        }
+    }
+
+    @Test
     void h2InMemoryMatchesQuotedAndUnquotedNames() {
         try (var database = Database.of(settings("jdbc:h2:mem:" + UUID.randomUUID()))) {
             assertThat(database.jooq().fetch("select \"id\" from \"shelf\"")).hasSize(1);
