@@ -36,7 +36,7 @@ class DoudouJarsTest {
                                 .orElseThrow())
                 .contains(
                         "0.3.0 (commit bbbb) in doudou-core-0.3.0.jar; 0.2.0 (commit aaaa) in"
-                            + " doudou-app-0.2.0.jar.");
+                                + " doudou-app-0.2.0.jar.");
     }
 
     @Test

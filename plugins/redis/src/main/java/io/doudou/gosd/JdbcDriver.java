@@ -13,6 +13,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /**
@@ -104,7 +106,23 @@ public final class JdbcDriver implements Driver {
                 });
     }
 
+    /**
+     * SQLite waits for a lock in native code. A virtual thread would keep its carrier there, which
+     * the holder of the lock may need.
+     */
     private <T> T use(Use<T> use) {
+        if (!Thread.currentThread().isVirtual() || !database.startsWith("jdbc:sqlite:")) {
+            return useHere(use);
+        }
+        var threads = Thread.ofPlatform().daemon().name("gosd-sqlite");
+        try {
+            return CompletableFuture.supplyAsync(() -> useHere(use), threads::start).join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    private <T> T useHere(Use<T> use) {
         try (var connection = DriverManager.getConnection(database)) {
             try (var statement = connection.createStatement()) {
                 statement.execute(TABLE);

@@ -17,6 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Tests the list in a SQLite file, and unusable files. */
 @Timeout(60)
@@ -57,6 +60,28 @@ class JdbcDriverTest {
         assertThatThrownBy(missing::get)
                 .isInstanceOf(Unreachable.class)
                 .hasMessageContaining(folder.resolve("no").toString());
+    }
+
+    @Test
+    void waitersLeaveTheCarriersToOtherVirtualThreads() throws Exception {
+        var patient = driver("?busy_timeout=20000");
+        patient.start("provider", URL);
+        int carriers = Runtime.getRuntime().availableProcessors();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var connection = DriverManager.getConnection("jdbc:sqlite:" + file());
+                var statement = connection.createStatement()) {
+            statement.execute("begin exclusive");
+            var waiters =
+                    Stream.generate(() -> threads.submit(patient::get))
+                            .limit(2L * carriers)
+                            .toList();
+
+            threads.submit(() -> statement.execute("commit")).get(10, TimeUnit.SECONDS);
+
+            for (var waiter : waiters) {
+                assertThat(waiter.get(30, TimeUnit.SECONDS)).containsValue(URL);
+            }
+        }
     }
 
     @Test

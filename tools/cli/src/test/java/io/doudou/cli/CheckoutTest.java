@@ -1,10 +1,10 @@
 package io.doudou.cli;
 
-import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.FileTree;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

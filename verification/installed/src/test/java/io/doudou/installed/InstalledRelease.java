@@ -1,7 +1,7 @@
 package io.doudou.installed;
 
-import io.doudou.testkit.process.Processes;
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
 
 import java.io.File;
 import java.io.IOException;

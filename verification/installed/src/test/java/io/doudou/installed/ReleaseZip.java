@@ -1,11 +1,12 @@
 package io.doudou.installed;
 
-import java.time.Duration;
-import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.testkit.process.Processes;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The zip of a release. */
 record ReleaseZip(Path file) {

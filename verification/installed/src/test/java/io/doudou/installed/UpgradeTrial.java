@@ -1,10 +1,10 @@
 package io.doudou.installed;
 
-import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.ServerProcess;
+import io.doudou.testkit.process.Processes;
 
 import java.io.File;
 import java.io.IOException;

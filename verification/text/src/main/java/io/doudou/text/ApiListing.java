@@ -81,7 +81,7 @@ public final class ApiListing {
                                         + (now.contains(entry.experimental())
                                                 ? " cannot become experimental. Remove the mark."
                                                 : " was removed or changed. Keep it and deprecate"
-                                                      + " it.")
+                                                        + " it.")
                                         + " If it was never released, delete its line from "
                                         + FILE
                                         + ".");

@@ -130,7 +130,7 @@ class ApiListingTest {
         assertThat(objections("", "@Experimental enum Kind {} default void pay(Kind kind) {}"))
                 .containsExactly(
                         "shop.Order: void pay(Kind) names the experimental shop.Order.Kind. Mark"
-                            + " it, too.");
+                                + " it, too.");
     }
 
     private List<String> objections(String before, String after) {

@@ -1,10 +1,10 @@
 package io.doudou.tidy;
 
-import io.doudou.testkit.process.Processes.Result;
-import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
+import io.doudou.testkit.process.Processes.Result;
 import io.doudou.text.ShellScripts;
 import io.doudou.text.SourceTree;
 
@@ -71,8 +71,7 @@ class LintersTest {
         assertThat(linter.status()).isEqualTo(1);
     }
 
-    private static Result shellCheck(List<Path> scripts)
-            throws IOException, InterruptedException {
+    private static Result shellCheck(List<Path> scripts) throws IOException, InterruptedException {
         return lint(RequiredTool.debian("shellcheck"), scripts, "--norc", "--format=gcc", "-x");
     }
 

@@ -87,7 +87,7 @@ record ProjectModule(
                             .with(
                                     "org.jooq",
                                     "org.h2",
-"org.sqlite",
+                                    "org.sqlite",
                                     "com.zaxxer.hikari",
                                     "jakarta.persistence",
                                     "org.junit.jupiter.api.extension"),

@@ -1,10 +1,10 @@
 package io.doudou.tidy;
 
-import io.doudou.testkit.process.Processes.Result;
-import io.doudou.testkit.process.Processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.testkit.RequiredTool;
+import io.doudou.testkit.process.Processes;
+import io.doudou.testkit.process.Processes.Result;
 import io.doudou.text.SourceTree;
 
 import org.junit.jupiter.api.BeforeEach;

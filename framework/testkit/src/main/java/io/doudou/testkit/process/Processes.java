@@ -24,7 +24,8 @@ public final class Processes {
         /** The output; fails with it unless the status is 0. */
         public String successfulOutput() {
             if (status != 0) {
-                throw new AssertionError("the program ended with status " + status + ":\n" + output);
+                throw new AssertionError(
+                        "the program ended with status " + status + ":\n" + output);
             }
             return output;
         }
@@ -38,7 +39,8 @@ public final class Processes {
     }
 
     /** The same with another limit. */
-    public static Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
+    public static Result run(ProcessBuilder builder, Duration limit)
+            throws IOException, InterruptedException {
         var file = Files.createTempFile("doudou-output-", "");
         try {
             return run(builder, file, limit);

@@ -47,6 +47,6 @@ sealed interface BuildFiles permits MavenFiles, GradleFiles {
                 "the build files in " + root + " name no version of Doudou",
                 List.of(
                         "If a parent or a platform outside this folder sets it, upgrade that"
-                            + " one."));
+                                + " one."));
     }
 }

@@ -89,7 +89,7 @@ final class GradleFiles implements BuildFiles {
                     "cannot change the version of Doudou, which comes from '%s'".formatted(name),
                     List.of(
                             "Define it as doudouVersion in gradle.properties, or change it by"
-                                + " hand."));
+                                    + " hand."));
         }
         return pattern;
     }

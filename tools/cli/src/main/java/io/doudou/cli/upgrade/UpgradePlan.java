@@ -92,7 +92,7 @@ public record UpgradePlan(
                 projects.isEmpty()
                         ? List.of(
                                 "A service in one file needs no upgrade: it runs with the command's"
-                                    + " release.")
+                                        + " release.")
                         : projects.stream().map(it -> "doudou upgrade " + it).toList());
     }
 
