@@ -10,7 +10,9 @@
   <version>1</version>
 
   <properties>
+    <!-- region: defaults -->
     <doudou.defaults>0.2.0</doudou.defaults>
+    <!-- endregion -->
     <doudou.main>hello.Hello</doudou.main>
   </properties>
 

@@ -230,6 +230,17 @@ public abstract class Dao<R, K> {
         return byCondition().pages().page(where, page, order);
     }
 
+    /**
+     * Like {@link Page#of}, for a size that comes from outside the program. It is checked in any
+     * code, and however few rows the table has.
+     *
+     * @throws IllegalArgumentException if the size exceeds {@link DatabaseOptions#PAGE_SIZE_MAX};
+     *     services respond with 400
+     */
+    public final Page requestedPage(int number, int size) {
+        return byCondition().pages().requested(number, size);
+    }
+
     /** As {@link #page}, but returns up to {@code limit} rows after the first {@code offset}. */
     public final List<R> slice(Condition where, int limit, long offset, OrderField<?>... order) {
         return byCondition().pages().slice(where, limit, offset, order);

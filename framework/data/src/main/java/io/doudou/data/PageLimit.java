@@ -19,6 +19,13 @@ record PageLimit(int rowsMax, boolean isConfigured) {
         return new PageLimit(settings.get(option), settings.has(option));
     }
 
+    /** Refuses a size that is known to come from a caller. */
+    void checkRequested(int size) {
+        if (size > rowsMax) {
+            throw refusal(size, 0);
+        }
+    }
+
     /** Refuses a size that is below {@code min} or above the limit. */
     void check(int size, int min) {
         if (size < min || isAbove(size)) {

@@ -33,6 +33,11 @@ final class RowPages<R> {
                         .toList();
     }
 
+    Page requested(int number, int size) {
+        search.database().pageLimit().checkRequested(size);
+        return Page.of(number, size);
+    }
+
     PageOf<R> page(Condition where, Page page, OrderField<?>[] order) {
         search.database().pageLimit().check(page, () -> search.count(where));
         return search.page(where, page, total(order));

@@ -58,6 +58,13 @@ class PageLimitTest {
         assertThat(REQUEST.call(this::largePage).size()).isEqualTo(ROWS - 1);
     }
 
+    @Test
+    void aRequestedSizeIsLimitedInAnyCode() {
+        assertThat(scores.requestedPage(2, 10_000)).isEqualTo(Page.of(2, 10_000));
+        assertThatExceptionOfType(PageRefused.class)
+                .isThrownBy(() -> scores.requestedPage(1, 10_001));
+    }
+
     private List<Score> largePage() {
         return scores.page(noCondition(), Page.of(1, LARGE)).items();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.generator.DoudouProcessor;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,12 +21,22 @@ import java.util.Locale;
 
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** A record that cannot be mapped to a table is a compile error that suggests a fix. */
 class RefusedRecordsTest {
+
+    private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
+
+    /** Shared, because indexing the libraries takes longer than a compilation. */
+    @AutoClose
+    private static final StandardJavaFileManager FILES =
+            JAVAC.getStandardFileManager(null, Locale.ENGLISH, null);
 
     @TempDir private Path output;
 
@@ -89,10 +100,10 @@ class RefusedRecordsTest {
                         + (component == null ? "" : ", " + component)
                         + ") {}";
         assertThat(errors(record)).anyMatch(error -> error.contains(attribute + " is not applied"));
-        assertThat(diagnostics(record, "", Diagnostic.Kind.ERROR)).isEmpty();
         assertThat(diagnostics(record, "", Diagnostic.Kind.WARNING))
                 .as("the warnings of a project that names no defaults")
                 .anyMatch(warning -> warning.contains(attribute + " is not applied"));
+        assertThat(output.resolve("sample/WrongDao.class")).exists();
     }
 
     @Test
@@ -155,22 +166,11 @@ class RefusedRecordsTest {
                         URI.create("string:///sample/" + name + ".java"),
                         "package sample;\nimport jakarta.persistence.*;\n" + type);
         var found = new DiagnosticCollector<JavaFileObject>();
-        var javac = ToolProvider.getSystemJavaCompiler();
-        try (var files = javac.getStandardFileManager(found, Locale.ENGLISH, null)) {
-            var classPath = System.getProperty("java.class.path");
-            var options =
-                    List.of(
-                            "-d",
-                            output.toString(),
-                            "-classpath",
-                            classPath,
-                            "-Adoudou.defaults=" + defaults);
-            var task =
-                    javac.getTask(
-                            Writer.nullWriter(), files, found, options, null, List.of(source));
-            task.setProcessors(List.of(new DoudouProcessor()));
-            task.call();
-        }
+        FILES.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
+        var options = List.of("-Adoudou.defaults=" + defaults);
+        var task = JAVAC.getTask(Writer.nullWriter(), FILES, found, options, null, List.of(source));
+        task.setProcessors(List.of(new DoudouProcessor()));
+        task.call();
         return found.getDiagnostics().stream()
                 .filter(each -> each.getKind() == kind)
                 .map(each -> each.getMessage(Locale.ENGLISH))

@@ -166,6 +166,7 @@ record ProjectModule(
                                     "org.junit",
                                     "org.opentest4j",
                                     "org.assertj",
+                                    "com.sun.management",
                                     "com.sun.net.httpserver"),
                     onCore("protobuf").with(JACKSON),
                     onCore("grpc").on("protobuf"),

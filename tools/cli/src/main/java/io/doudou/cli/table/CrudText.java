@@ -197,7 +197,7 @@ public final class CrudText {
                     public %{io.doudou.data.PageOf}<%Output%> page%Types%(%pageParameters%) {
                         return %dao%.page(
                                         %dao%.containing(text == null ? "" : text, SHOWN),
-                                        %{io.doudou.data.Page}.of(page == null ? 1 : page, size == null ? PAGE_SIZE : size),
+                                        %dao%.requestedPage(page == null ? 1 : page, size == null ? PAGE_SIZE : size),
                                         %dao%.ordered(order == null ? "" : order, SHOWN))
                                 .map(%service%Impl::output);
                     }
