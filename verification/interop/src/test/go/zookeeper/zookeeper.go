@@ -146,6 +146,13 @@ func (r *zookeeperRegistry) Watch(options ...registry.WatchOption) (registry.Wat
 		set(&chosen)
 	}
 	w := &zookeeperWatcher{r, chosen.Service, map[string]*registry.Service{}, nil, make(chan struct{})}
+	// Nodes that are there already are no change: a test would take them for the one that it starts.
+	children, _, err := r.connection.Children(pathOf(chosen.Service))
+	if err != nil {
+		return nil, err
+	}
+	w.compare(children)
+	w.results = nil
 	return w, nil
 }
 
