@@ -27,6 +27,7 @@ The folder of each library has, as far as they exist:
 - NOTICES-IN-CODE.txt, with the copyright notices of its scripts, or of its source files if we know that the jar lacks them.
 
 A notice file that a project keeps only in its source repository, as Netty does, is not here; see the project's address.
+netty-common contains classes of JCTools, which has the same license.
 
 The jars of Javadoc have scripts and style sheets of the JDK. Their licenses are in the folder "legal" of each jar.
 

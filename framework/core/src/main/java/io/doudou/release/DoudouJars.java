@@ -17,8 +17,8 @@ import java.util.StringJoiner;
  * The modules of Doudou that a class loader has, each with its release.
  *
  * <p>A jar names its build in a stamp. Jars of 0.1.0 have none, and a fat jar keeps only one, so
- * these are searched for Maven's descriptors, which takes longer. Every start runs this code, so it
- * uses no streams and no regular expressions.
+ * these are searched for Maven's descriptors, which takes longer. Every start runs the search, so
+ * it uses no streams and no regular expressions.
  */
 record DoudouJars(List<Jar> jars) {
 
@@ -66,7 +66,9 @@ record DoudouJars(List<Jar> jars) {
     private String byRelease() {
         var names = new LinkedHashMap<Release, List<String>>();
         for (var jar : jars) {
-            names.computeIfAbsent(jar.release(), _ -> new ArrayList<>()).add(jar.name());
+            var known = names.keySet().stream().filter(jar.release()::isSameRelease).findFirst();
+            names.computeIfAbsent(known.orElse(jar.release()), _ -> new ArrayList<>())
+                    .add(jar.name());
         }
         var text = new StringJoiner("; ");
         names.forEach((release, all) -> text.add(release + " in " + some(all)));

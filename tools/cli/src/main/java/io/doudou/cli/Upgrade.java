@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Installation;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.upgrade.UpgradePlan;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** The command {@code doudou upgrade}: moves a project to the release of this command. */
 @Command(
@@ -26,7 +28,7 @@ import java.util.concurrent.Callable;
             "Writes this command's version into the POMs or Gradle files of the project, lists the",
             "rules that become stricter, raises the property doudou.defaults, and says what you",
             "must still do. It changes no source, setting or table, and never goes back to an",
-            "older release.",
+            "older release. It exits with 1 while an earlier version is left that you must change.",
             ""
         })
 final class Upgrade implements Callable<Integer> {
@@ -62,10 +64,12 @@ final class Upgrade implements Callable<Integer> {
             Installation.addLibraries();
         }
         if (plan.files().isEmpty()) {
-            terminal.line(
-                    "%s has Doudou %s already.".formatted(plan.root().getFileName(), version));
-            listSteps(plan.steps());
-            return 0;
+            return reportUnchanged(plan);
+        }
+        if (!isCheck) {
+            for (var result : plan.outdated()) {
+                FileTree.delete(result);
+            }
         }
         listChanges(plan);
         for (var file : plan.files().entrySet()) {
@@ -76,7 +80,17 @@ final class Upgrade implements Callable<Integer> {
             terminal.line(terminal.green(word) + plan.root().relativize(file.getKey()));
         }
         listSteps(steps(plan));
-        return isCheck ? Failure.FAILED : 0;
+        return isCheck || !plan.leftovers().isEmpty() ? Failure.FAILED : 0;
+    }
+
+    private int reportUnchanged(UpgradePlan plan) {
+        var name = plan.root().getFileName();
+        terminal.line(
+                plan.leftovers().isEmpty()
+                        ? "%s has Doudou %s already.".formatted(name, version)
+                        : "%s still names an earlier release than %s.".formatted(name, version));
+        listSteps(Stream.concat(plan.leftovers().stream(), plan.steps().stream()).toList());
+        return plan.leftovers().isEmpty() ? 0 : Failure.FAILED;
     }
 
     /** A project in which only some files were changed would have two releases. */
@@ -92,8 +106,8 @@ final class Upgrade implements Callable<Integer> {
         var from = String.join(" and ", plan.versions());
         var change = isNewVersion(plan) ? "Doudou " + from + " to " + version : "Doudou " + version;
         terminal.line(terminal.bold(plan.root().getFileName() + ": " + change));
-        plan.removedRepository()
-                .ifPresent(url -> terminal.line("The repository " + url + " is no longer needed."));
+        plan.removedRepositories()
+                .forEach(url -> terminal.line("The repository " + url + " is no longer needed."));
         if (!plan.rules().isEmpty()) {
             terminal.line(
                     "With %s %s, these are errors; with --keep-defaults they are warnings:"
@@ -109,7 +123,8 @@ final class Upgrade implements Callable<Integer> {
     }
 
     private List<String> steps(UpgradePlan plan) {
-        var steps = new ArrayList<>(plan.steps());
+        var steps = new ArrayList<>(plan.leftovers());
+        steps.addAll(plan.steps());
         if (isNewVersion(plan)) {
             steps.addFirst(changelogStep(plan.versions().getFirst()));
             steps.add(

@@ -35,6 +35,7 @@ class UpgradeTest {
 
         trial.checkThatEverythingIsNew();
         trial.checkTheMachineWithTheTeamsRepository();
+        trial.checkThatRaisedDefaultsReachTheNextBuild();
         trial.checkThatTheEarlierCommandReplacesNothing();
         trial.checkThatJarsOfBothReleasesDoNotStart();
         trial.checkTheNewReleaseInTheFolderOfTheEarlierOne();

@@ -135,6 +135,19 @@ final class UpgradeTrial {
                 .isGreaterThan(generated);
     }
 
+    void checkThatRaisedDefaultsReachTheNextBuild() throws Exception {
+        var pom = project.resolve("pom.xml");
+        Files.writeString(
+                pom, Files.readString(pom).replaceFirst("(<doudou.defaults>)[^<]*", "$10.1.0"));
+        user.doudou(project, "upgrade");
+        var generated = Files.getLastModifiedTime(project.resolve(GENERATED));
+
+        var output = user.run(project, "mvn", "-X", "-pl", "api", "compile");
+
+        assertThat(output).containsPattern("-Adoudou.defaults=(?!0\\.1\\.0)\\d");
+        assertThat(Files.getLastModifiedTime(project.resolve(GENERATED))).isGreaterThan(generated);
+    }
+
     void checkThatTheEarlierCommandReplacesNothing() throws Exception {
         var core =
                 Path.of(

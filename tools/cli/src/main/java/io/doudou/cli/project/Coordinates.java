@@ -2,6 +2,8 @@ package io.doudou.cli.project;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.doudou.release.Release;
+
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -60,6 +62,18 @@ public record Coordinates(
     /** A module of Doudou, by its name without {@code doudou-}. */
     public static Coordinates ofModule(String name) {
         return new Coordinates("io.doudou", "doudou-" + name, "", "", "jar");
+    }
+
+    /** Without the version, if this is a module of Doudou: all must be of one release. */
+    Coordinates inOwnRelease() {
+        return isOfOtherRelease() ? new Coordinates(group, artifact, "", classifier, type) : this;
+    }
+
+    boolean isOfOtherRelease() {
+        return group.equals("io.doudou")
+                && !isBom()
+                && !version.isEmpty()
+                && !version.equals(Release.CURRENT.version());
     }
 
     boolean isBom() {

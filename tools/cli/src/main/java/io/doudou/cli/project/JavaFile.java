@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A single-file program without a project. It declares additional libraries in comments, as in
@@ -68,7 +69,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
             if (lines.get(i).startsWith(DEPENDENCIES)) {
                 var position = path.getFileName() + ":" + (i + 1);
                 for (var word : words(lines.get(i))) {
-                    libraries.add(Coordinates.of(word, position));
+                    libraries.add(Coordinates.of(word, position).inOwnRelease());
                 }
             }
         }
@@ -87,10 +88,24 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
 
     /** Warnings about directives that have no effect. */
     public List<String> directiveWarnings() {
-        return text.lines()
-                .map(UNSUPPORTED::matcher)
-                .filter(Matcher::matches)
-                .map(comment -> path.getFileName() + ": //" + comment.group(1) + " has no effect")
+        var directives =
+                text.lines()
+                        .map(UNSUPPORTED::matcher)
+                        .filter(Matcher::matches)
+                        .map(comment -> "//" + comment.group(1) + " has no effect");
+        var versions =
+                text.lines()
+                        .filter(line -> line.startsWith(DEPENDENCIES))
+                        .flatMap(line -> words(line).stream())
+                        .filter(word -> Coordinates.of(word, "").isOfOtherRelease())
+                        .map(
+                                word ->
+                                        "the version of "
+                                                + word
+                                                + " has no effect, because a file runs with the"
+                                                + " command's release; remove it");
+        return Stream.concat(directives, versions)
+                .map(it -> path.getFileName() + ": " + it)
                 .toList();
     }
 

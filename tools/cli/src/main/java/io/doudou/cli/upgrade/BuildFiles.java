@@ -6,7 +6,6 @@ import io.doudou.cli.project.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** The build files of one project, with changes that are kept in memory. */
@@ -33,13 +32,33 @@ sealed interface BuildFiles permits MavenFiles, GradleFiles {
     /** The command that builds and tests the project. */
     String buildCommand();
 
-    /** Removes the Maven repositories that are folders of an installed release. */
-    default Optional<String> removeReleaseFolders() {
-        return Optional.empty();
+    /** Removes the Maven repositories that are folders of a release, and returns their URLs. */
+    default List<String> removeReleaseFolders() {
+        return List.of();
+    }
+
+    /** The earlier versions that {@link #setVersion} has not reached. */
+    List<Leftover> leftovers(String version);
+
+    /** What else the user has to do. */
+    default List<String> steps() {
+        return List.of();
+    }
+
+    /** The files whose removal makes the build compile again after a change of its options. */
+    default List<Path> buildStates() {
+        return List.of();
     }
 
     /** The present content of each file. */
     Map<Path, FileText> files();
+
+    /** The refusal of a variable whose change would also change another version. */
+    static Failure sharedVersion(String position) {
+        return new Failure(
+                position + ": this has the version of Doudou and of something else",
+                List.of("Give Doudou a property of its own."));
+    }
 
     /** The refusal of a project that names no version of Doudou. */
     static Failure noVersion(Path root) {

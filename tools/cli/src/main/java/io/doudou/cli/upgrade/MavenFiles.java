@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,12 +26,16 @@ final class MavenFiles implements BuildFiles {
     private static final Pattern RELEASE_FOLDER =
             Pattern.compile("file:.*/doudou-[^/]+/repository/?");
 
+    private static final Pattern OVERRIDE = Pattern.compile("-D([\\w.-]+)=(\\S+)");
+
+    private final Path root;
     private final Map<Path, XmlText> poms = new LinkedHashMap<>();
 
     /**
      * @throws Failure when a POM cannot be read
      */
     MavenFiles(Path root) {
+        this.root = root;
         add(root.resolve("pom.xml"));
     }
 
@@ -71,17 +74,37 @@ final class MavenFiles implements BuildFiles {
 
     @Override
     public void setVersion(String version) {
+        heirs().stream()
+                .filter(it -> !it.text("version").equals(version))
+                .forEach(this::keepOwnVersion);
         set(new PomVersions(elements().toList()).places(), version);
+    }
+
+    /** A project without a version of its own has that of its parent. */
+    private void keepOwnVersion(PomElement parent) {
+        var project = parent.xml().root(PomElement.ROOT);
+        if (project.child("version").isEmpty()) {
+            var line = "<version>" + parent.text("version") + "</version>\n";
+            poms.put(parent.file(), parent.xml().withLast(project, 0, line));
+        }
     }
 
     @Override
     public boolean setDefaults(String release) {
         set(defaultsProperties().toList(), release);
         set(defaultsArguments().toList(), DEFAULTS_ARGUMENT + release);
-        var heirs = elements().filter(MavenFiles::isDoudouParent).map(PomElement::file).toList();
-        heirs.forEach(file -> addProperty(file, StricterRule.PROPERTY, release));
-        return !heirs.isEmpty()
-                || elements().anyMatch(it -> it.text().startsWith(DEFAULTS_ARGUMENT));
+        heirs().forEach(parent -> addProperty(parent.file(), StricterRule.PROPERTY, release));
+        var passing =
+                Stream.concat(
+                                heirs().stream(),
+                                elements().filter(it -> it.text().startsWith(DEFAULTS_ARGUMENT)))
+                        .toList();
+        return !passing.isEmpty()
+                && elements()
+                        .filter(it -> it.is("artifactId") && it.text().equals("doudou-generator"))
+                        .allMatch(
+                                generator ->
+                                        passing.stream().anyMatch(it -> it.encloses(generator)));
     }
 
     private Stream<PomElement> defaultsProperties() {
@@ -95,8 +118,11 @@ final class MavenFiles implements BuildFiles {
                 .filter(it -> !it.text().endsWith(DEFAULTS_REFERENCE));
     }
 
-    private static boolean isDoudouParent(PomElement element) {
-        return element.is("parent") && element.isOfDoudou();
+    /** The {@code parent} elements that name Doudou's. */
+    private List<PomElement> heirs() {
+        return elements()
+                .filter(it -> it.is("parent") && it.text("artifactId").equals("doudou-parent"))
+                .toList();
     }
 
     private void addProperty(Path file, String name, String value) {
@@ -126,7 +152,7 @@ final class MavenFiles implements BuildFiles {
     }
 
     @Override
-    public Optional<String> removeReleaseFolders() {
+    public List<String> removeReleaseFolders() {
         var removed = new ArrayList<String>();
         var lists = elements().filter(it -> it.is("repositories") || it.is("pluginRepositories"));
         for (var list : lists.toList().reversed()) {
@@ -136,7 +162,7 @@ final class MavenFiles implements BuildFiles {
                     !folders.isEmpty() && folders.size() == list.element().children().size();
             (isAll ? List.of(list) : folders.reversed()).forEach(this::remove);
         }
-        return removed.stream().findFirst();
+        return removed.reversed().stream().distinct().toList();
     }
 
     private static boolean isReleaseFolder(PomElement repository) {
@@ -145,6 +171,58 @@ final class MavenFiles implements BuildFiles {
 
     private void remove(PomElement place) {
         poms.computeIfPresent(place.file(), (_, xml) -> xml.without(place.element()));
+    }
+
+    @Override
+    public List<Leftover> leftovers(String version) {
+        var found = new ArrayList<Leftover>();
+        for (var file : ProjectFiles.below(root)) {
+            if (file.endsWith(".mvn/maven.config")) {
+                found.addAll(overrides(file, version));
+            } else if (file.endsWith("pom.xml") && !poms.containsKey(file)) {
+                found.addAll(ofOtherProject(file, version));
+            }
+        }
+        return found;
+    }
+
+    private List<Leftover> overrides(Path config, String version) {
+        var text = FileText.of(ProjectFiles.read(config));
+        var names = new PomVersions(elements().toList()).propertyNames();
+        return OVERRIDE.matcher(text.text())
+                .results()
+                .filter(
+                        match ->
+                                names.contains(match.group(1))
+                                        && Versions.isEarlier(match.group(2), version))
+                .map(match -> Leftover.at(config, text, match.start(), match.group(2)))
+                .toList();
+    }
+
+    private static List<Leftover> ofOtherProject(Path pom, String version) {
+        try {
+            return new PomVersions(PomElement.all(pom, PomElement.read(pom)).toList())
+                    .places().stream()
+                            .filter(it -> Versions.isEarlier(it.text(), version))
+                            .map(
+                                    it ->
+                                            Leftover.at(
+                                                    pom,
+                                                    it.xml().file(),
+                                                    it.element().begin(),
+                                                    it.text()))
+                            .toList();
+        } catch (Failure notUnderstood) {
+            return List.of(); // Such as a template; it is no part of this build.
+        }
+    }
+
+    /** Maven's compiler plugin notices other libraries, but not other options. */
+    @Override
+    public List<Path> buildStates() {
+        return poms.keySet().stream()
+                .map(pom -> pom.resolveSibling("target/maven-status"))
+                .toList();
     }
 
     /** From the end of each file, so that the positions of the others stay valid. */

@@ -42,9 +42,9 @@ record PomElement(Path file, XmlText xml, Element element) {
         return element.name().equals(name);
     }
 
-    /** Whether it names an artifact of Doudou, as a parent, a dependency or a plugin does. */
-    boolean isOfDoudou() {
-        return text("groupId").equals("io.doudou") && text("artifactId").startsWith("doudou");
+    /** Whether another element's POM is in the folder of this one's, or below it. */
+    boolean encloses(PomElement other) {
+        return other.file.startsWith(file.resolveSibling(""));
     }
 
     Stream<PomElement> children() {

@@ -2,15 +2,17 @@ package io.doudou.cli.upgrade;
 
 import io.doudou.cli.project.Failure;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the elements whose text is the version of Doudou: beside the group {@code io.doudou}, or in
- * the properties that such an element refers to. Single-use.
+ * the properties that such an element refers to.
  */
 final class PomVersions {
 
@@ -23,69 +25,107 @@ final class PomVersions {
     private static final Set<String> INHERITED = Set.of(OF_PARENT, "project.parent.version");
 
     private final List<PomElement> elements;
-    private final Set<PomElement> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<PomElement> properties;
+
+    /** The elements that have or refer to the version. */
+    private final Set<Place> own = new HashSet<>();
+
+    private record Place(Path file, int position) {
+        Place(PomElement element) {
+            this(element.file(), element.element().begin());
+        }
+    }
 
     /**
      * @param elements all of a project, in the order of their files
-     */
-    PomVersions(List<PomElement> elements) {
-        this.elements = elements;
-        var defined = Collections.newSetFromMap(new IdentityHashMap<Object, Boolean>());
-        elements.stream()
-                .filter(it -> it.is("properties"))
-                .forEach(it -> defined.addAll(it.element().children()));
-        this.properties = elements.stream().filter(it -> defined.contains(it.element())).toList();
-    }
-
-    /**
-     * The elements, in the order of their files.
-     *
      * @throws Failure for a property that the project does not define, or also uses for something
      *     else
      */
+    PomVersions(List<PomElement> elements) {
+        this.elements = elements;
+        this.properties =
+                elements.stream()
+                        .filter(it -> it.is("properties"))
+                        .flatMap(PomElement::children)
+                        .toList();
+        var versions =
+                elements.stream()
+                        .filter(it -> !it.is(PomElement.ROOT) && isOfDoudou(it))
+                        .flatMap(PomElement::children)
+                        .filter(it -> it.is("version"));
+        Stream.concat(versions, properties.stream().filter(it -> it.is(OF_PARENT)))
+                .forEach(this::follow);
+        elements.stream().filter(it -> it.is("version") && !isOwn(it)).forEach(this::checkOtherUse);
+    }
+
+    /** The elements with the version as their text, in the order of their files. */
     List<PomElement> places() {
-        var versions = Collections.newSetFromMap(new IdentityHashMap<Object, Boolean>());
-        elements.stream()
-                .filter(it -> it.isOfDoudou() && !it.is(PomElement.ROOT))
-                .forEach(it -> it.element().child("version").ifPresent(versions::add));
-        elements.stream().filter(it -> versions.contains(it.element())).forEach(this::follow);
-        definitions(OF_PARENT).forEach(this::follow);
-        elements.stream().filter(it -> !visited.contains(it)).forEach(this::checkOtherUse);
-        return elements.stream()
-                .filter(it -> visited.contains(it) && !REFERENCE.matcher(it.text()).matches())
+        return elements.stream().filter(it -> isOwn(it) && reference(it.text()).isEmpty()).toList();
+    }
+
+    /** The names of the properties that have the version. */
+    List<String> propertyNames() {
+        return properties.stream()
+                .filter(this::isOwn)
+                .map(it -> it.element().name())
+                .distinct()
                 .toList();
     }
 
+    private boolean isOfDoudou(PomElement element) {
+        var group = element.text("groupId");
+        var groups =
+                reference(group)
+                        .map(name -> definitions(name, element).stream().map(PomElement::text))
+                        .orElseGet(() -> Stream.of(group));
+        return element.text("artifactId").startsWith("doudou")
+                && groups.anyMatch("io.doudou"::equals);
+    }
+
     private void follow(PomElement place) {
-        var reference = REFERENCE.matcher(place.text());
-        if (!visited.add(place) || !reference.matches()) {
+        var name = reference(place.text());
+        if (!own.add(new Place(place)) || name.isEmpty()) {
             return;
         }
-        var name = reference.group(1);
-        if (definitions(name).isEmpty() && !INHERITED.contains(name)) {
+        var definitions = definitions(name.get(), place);
+        if (definitions.isEmpty() && !INHERITED.contains(name.get())) {
             throw new Failure(
                     "%s: the version of Doudou is %s, which no POM of this project defines"
                             .formatted(place.position(), place.text()),
                     List.of("Write the version there, or define it in the project's properties."));
         }
-        definitions(name).forEach(this::follow);
+        definitions.forEach(this::follow);
     }
 
-    private void checkOtherUse(PomElement other) {
-        var reference = REFERENCE.matcher(other.text());
-        if (other.is("version")
-                && reference.matches()
-                && !reference.group(1).equals(OF_PARENT)
-                && definitions(reference.group(1)).stream().anyMatch(visited::contains)) {
-            throw new Failure(
-                    "%s: %s is the version of Doudou and of something else"
-                            .formatted(other.position(), other.text()),
-                    List.of("Give Doudou a property of its own, such as " + OF_PARENT + "."));
+    private void checkOtherUse(PomElement version) {
+        if (reachesOwn(version, new HashSet<>())) {
+            throw BuildFiles.sharedVersion(version.position());
         }
     }
 
-    private List<PomElement> definitions(String name) {
-        return properties.stream().filter(it -> it.is(name)).toList();
+    /** A reference to {@code doudou.version} is meant to follow Doudou, whatever it is for. */
+    private boolean reachesOwn(PomElement element, Set<Place> seen) {
+        return seen.add(new Place(element))
+                && reference(element.text()).filter(name -> !name.equals(OF_PARENT)).stream()
+                        .flatMap(name -> definitions(name, element).stream())
+                        .anyMatch(definition -> isOwn(definition) || reachesOwn(definition, seen));
+    }
+
+    /**
+     * Those in the folders above and below an element's POM; else those of any parent beside it.
+     */
+    private List<PomElement> definitions(String name, PomElement user) {
+        var all = properties.stream().filter(it -> it.is(name)).toList();
+        var near = all.stream().filter(it -> it.encloses(user) || user.encloses(it)).toList();
+        return near.isEmpty() ? all : near;
+    }
+
+    private boolean isOwn(PomElement element) {
+        return own.contains(new Place(element));
+    }
+
+    private static Optional<String> reference(String text) {
+        var reference = REFERENCE.matcher(text);
+        return reference.matches() ? Optional.of(reference.group(1)) : Optional.empty();
     }
 }

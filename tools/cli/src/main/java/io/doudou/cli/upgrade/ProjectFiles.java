@@ -1,6 +1,5 @@
 package io.doudou.cli.upgrade;
 
-import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
 
 import java.io.IOException;
@@ -15,15 +14,18 @@ import java.util.stream.Stream;
 /** Finds and reads the files of a project that say how it is built. */
 final class ProjectFiles {
 
-    private static final int DEPTH_MAX = 6;
+    private static final int DEPTH_MAX = 8;
     private static final int BYTES_MAX = 1 << 20;
 
     private static final Set<String> SKIPPED =
             Set.of("src", "target", "build", "data", "node_modules", ".git", ".gradle", ".idea");
 
+    private static final List<String> BUILD_FILES = List.of("build.gradle", "build.gradle.kts");
+    private static final List<String> PLUGIN_SOURCES = List.of("buildSrc/src", "build-logic/src");
+
     private static final Pattern SCRIPT =
             Pattern.compile(
-                    ".*\\.(ya?ml|sh|cmd|bat|ps1|xml|gradle|kts|config)|.*(Docker|Container|Jenkins|Make)file.*");
+                    ".*\\.(ya?ml|sh|cmd|bat|ps1|xml|gradle|kts|config|lockfile)|.*(Docker|Container|Jenkins|Make)file.*");
 
     private ProjectFiles() {}
 
@@ -42,10 +44,17 @@ final class ProjectFiles {
         var folders =
                 entries.stream()
                         .filter(it -> depth > 0 && Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS))
-                        .filter(it -> !SKIPPED.contains(String.valueOf(it.getFileName())));
+                        .filter(it -> !isSkipped(it));
         return Stream.concat(
                 entries.stream().filter(Files::isRegularFile),
                 folders.flatMap(it -> below(it, depth - 1)));
+    }
+
+    /** A module may have any name, and the sources of Gradle's plugins are part of the build. */
+    private static boolean isSkipped(Path folder) {
+        return SKIPPED.contains(String.valueOf(folder.getFileName()))
+                && BUILD_FILES.stream().map(folder::resolve).noneMatch(Files::exists)
+                && PLUGIN_SOURCES.stream().noneMatch(folder::endsWith);
     }
 
     /** Whether a file is a script or a pipeline, which may install a release. */
@@ -53,19 +62,6 @@ final class ProjectFiles {
         return SCRIPT.matcher(String.valueOf(file.getFileName())).matches()
                 && Files.isReadable(file)
                 && file.toFile().length() <= BYTES_MAX;
-    }
-
-    /** The numbers of the lines that name a version of Doudou, as in {@code doudou-0.1.0.zip}. */
-    static List<Integer> linesNaming(String version, FileText file) {
-        return Pattern.compile(
-                        "(?i)doudou[\\w.-]{0,40}?(?:[-:/]|\\s?[=:]\\s?[\"']?)"
-                                + Pattern.quote(version)
-                                + "(?![\\w-]|\\.\\d)")
-                .matcher(file.text())
-                .results()
-                .map(match -> file.lineNumber(match.start()))
-                .distinct()
-                .toList();
     }
 
     static byte[] read(Path file) {

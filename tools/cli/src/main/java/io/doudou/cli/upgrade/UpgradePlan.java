@@ -21,17 +21,21 @@ import java.util.stream.Stream;
  *
  * @param versions those that the project has now, the oldest first
  * @param rules the rules that become errors
- * @param removedRepository the folder of a release that the project no longer needs
+ * @param removedRepositories the folders of releases that the project no longer needs
  * @param files the new content of each changed file
- * @param steps what only the user can change
+ * @param outdated results of builds that must be deleted
+ * @param leftovers a step for each earlier version that only the user can change
+ * @param steps what else the user has to do
  * @param buildCommand builds and tests the project
  */
 public record UpgradePlan(
         Path root,
         List<String> versions,
         List<StricterRule> rules,
-        Optional<String> removedRepository,
+        List<String> removedRepositories,
         Map<Path, FileText> files,
+        List<Path> outdated,
+        List<String> leftovers,
         List<String> steps,
         String buildCommand) {
 
@@ -55,7 +59,7 @@ public record UpgradePlan(
         var versions = olderVersions(build, root, version);
         var release = Versions.number(version);
         var rules = raisesDefaults ? newRules(build, release) : List.<StricterRule>of();
-        var steps = new ArrayList<String>();
+        var steps = new ArrayList<>(build.steps());
         build.setVersion(version);
         var removed = build.removeReleaseFolders();
         if (raisesDefaults && !build.setDefaults(release.toString())) {
@@ -63,11 +67,18 @@ public record UpgradePlan(
         }
         var changed = new LinkedHashMap<>(build.files());
         changed.entrySet().removeAll(before.entrySet());
-        versions.stream()
-                .filter(old -> !old.equals(version))
-                .forEach(old -> steps.addAll(mentions(root, old, changed)));
+        var leftovers =
+                Stream.concat(build.leftovers(version).stream(), inScripts(root, version, changed));
         return new UpgradePlan(
-                root, versions, rules, removed, changed, steps, build.buildCommand());
+                root,
+                versions,
+                rules,
+                removed,
+                changed,
+                build.buildStates(),
+                leftovers.map(it -> it.step(root)).distinct().toList(),
+                steps,
+                build.buildCommand());
     }
 
     private static Path root(Path folder) {
@@ -129,16 +140,15 @@ public record UpgradePlan(
     }
 
     /** The lines of scripts and pipelines that would still install or use the old version. */
-    private static List<String> mentions(Path root, String old, Map<Path, FileText> changed) {
-        var steps = new ArrayList<String>();
-        for (var file : ProjectFiles.below(root).stream().filter(ProjectFiles::isScript).toList()) {
-            var text =
-                    Optional.ofNullable(changed.get(file))
-                            .orElseGet(() -> FileText.of(ProjectFiles.read(file)));
-            for (int line : ProjectFiles.linesNaming(old, text)) {
-                steps.add("Replace %s in %s:%d.".formatted(old, root.relativize(file), line));
-            }
-        }
-        return steps;
+    private static Stream<Leftover> inScripts(
+            Path root, String version, Map<Path, FileText> changed) {
+        return ProjectFiles.below(root).stream()
+                .filter(file -> ProjectFiles.isScript(file) && !file.endsWith("pom.xml"))
+                .flatMap(file -> Leftover.inScript(file, content(file, changed), version).stream());
+    }
+
+    private static FileText content(Path file, Map<Path, FileText> changed) {
+        return Optional.ofNullable(changed.get(file))
+                .orElseGet(() -> FileText.of(ProjectFiles.read(file)));
     }
 }

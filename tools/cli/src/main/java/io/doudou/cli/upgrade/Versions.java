@@ -41,6 +41,13 @@ final class Versions {
         return place.isPresent() && place(other).filter(it -> place.get() > it).isPresent();
     }
 
+    /** Whether a text is a version that an upgrade to another one should replace. */
+    static boolean isEarlier(String text, String version) {
+        return ReleaseNumber.of(text).isPresent()
+                && !text.equals(version)
+                && !isNewer(text, version);
+    }
+
     private static Optional<Long> place(String version) {
         var build = BUILD.matcher(version);
         if (!build.matches()) {
