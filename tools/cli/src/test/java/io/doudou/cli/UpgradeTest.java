@@ -239,6 +239,7 @@ class UpgradeTest {
                 """
                 version = "0.1.0"
                 dependencies {
+                    // Not io.doudou:doudou-data:0.1.0, which loses rows.
                     implementation platform("io.doudou:doudou-bom:0.1.0")
                     implementation("io.doudou:doudou") { exclude group: "io.doudou", module: "doudou-mdns" }
                     implementation group: "com.acme", name: "prices", version: "0.1.0"

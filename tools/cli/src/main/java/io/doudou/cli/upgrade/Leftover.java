@@ -25,9 +25,15 @@ record Leftover(Path file, int line, String version) {
         return IN_SCRIPT
                 .matcher(text.text())
                 .results()
+                .filter(match -> !isInComment(text, match.start()))
                 .filter(match -> Versions.isEarlier(match.group(1), version))
                 .map(match -> at(file, text, match.start(), match.group(1)))
                 .toList();
+    }
+
+    private static boolean isInComment(FileText text, int position) {
+        var before = text.text().substring(text.lineStart(position), position).stripLeading();
+        return before.startsWith("//") || before.startsWith("#");
     }
 
     /** What the user has to do. */
