@@ -133,7 +133,7 @@ class TestScriptTest {
                 """
                 #!/bin/sh
                 echo "$*" >"$HOME/arguments"
-                echo '[INFO] Building Doudou core 0.2.0-SNAPSHOT    [1/2]'
+                echo '[INFO] Building Doudou core 0.3.0-SNAPSHOT    [1/2]'
                 echo '%s'
                 """
                         .formatted(summary));
