@@ -49,6 +49,19 @@ module io.doudou.core {
     exports io.doudou.stream;
     exports io.doudou.task;
     exports io.doudou.time;
+    exports io.doudou.time.pace to
+            io.doudou.consul,
+            io.doudou.data,
+            io.doudou.gateway,
+            io.doudou.gomicro,
+            io.doudou.gossip,
+            io.doudou.http.broker,
+            io.doudou.http.client,
+            io.doudou.http.server,
+            io.doudou.kafka,
+            io.doudou.rabbitmq,
+            io.doudou.redis,
+            io.doudou.security;
     exports io.doudou.transport;
     exports io.doudou.transport.relay to
             io.doudou.nats,

@@ -3,6 +3,7 @@ package io.doudou.broker;
 import io.doudou.api.Spi;
 import io.doudou.task.Worker;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,13 +19,12 @@ public final class Reception {
 
     private static final Logger LOG = System.getLogger(Reception.class.getName());
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(100);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 1_000);
 
     private final String topic;
     private final Worker worker;
     private final Ticker ticker;
-    private Duration pause = RETRY_MIN;
+    private Duration pause = BACKOFF.first();
     private boolean isInOutage;
 
     /**
@@ -53,8 +53,7 @@ public final class Reception {
     public void failedAndPause(Exception cause) throws InterruptedException {
         failed(cause);
         var now = pause;
-        var twice = pause.multipliedBy(2);
-        pause = twice.compareTo(RETRY_MAX) < 0 ? twice : RETRY_MAX;
+        pause = BACKOFF.next(pause);
         ticker.sleep(now);
     }
 
@@ -69,7 +68,7 @@ public final class Reception {
             LOG.log(Level.INFO, "messages of {0} are received again", topic);
         }
         isInOutage = false;
-        pause = RETRY_MIN;
+        pause = BACKOFF.first();
         worker.recovered();
     }
 }

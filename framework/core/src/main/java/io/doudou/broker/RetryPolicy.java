@@ -3,6 +3,7 @@ package io.doudou.broker;
 import io.doudou.fault.Malformed;
 import io.doudou.time.Ticker;
 
+import io.doudou.time.pace.Backoff;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -79,14 +80,8 @@ final class RetryPolicy {
 
     /** Exponential back-off, half of which is jitter. */
     Duration backoff(int failed) {
-        var maxNanos = terms.backoffMax().toNanos();
-        var full = Math.min(terms.backoff().toNanos(), maxNanos);
-        for (int i = 1; i < failed && full < maxNanos; i++) {
-            full = Math.min(2 * full, maxNanos);
-        }
-        if (failed >= terms.attemptsMax()) {
-            full = Math.max(full, LATE_BACKOFF_MIN.toNanos());
-        }
-        return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
+        var pause = new Backoff(terms.backoff(), terms.backoffMax()).after(failed);
+var isTooShort = failed >= terms.attemptsMax() && pause.compareTo(LATE_BACKOFF_MIN) < 0;
+return Backoff.jittered(isTooShort ? LATE_BACKOFF_MIN : pause, random);
     }
 }

@@ -6,6 +6,7 @@ import io.doudou.fault.ServiceException;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,7 @@ public final class FollowedServices implements AutoCloseable {
     /** The number of services whose last lookup is cached. */
     private static final int SEEN_MAX = 100;
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(250);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(2);
+    private static final Backoff BACKOFF = Backoff.ofMillis(250, 2_000);
 
     private final String system;
     private final Source source;
@@ -248,9 +248,7 @@ public final class FollowedServices implements AutoCloseable {
 
         /** The retry delay: exponential backoff, half of which is jitter. */
         private synchronized Duration retryDelay() {
-            var full = RETRY_MIN.toNanos() << Math.min(failures - 1, 3);
-            var maxNanos = Math.min(full, RETRY_MAX.toNanos());
-            return Duration.ofNanos(maxNanos / 2 + random.nextLong(maxNanos / 2 + 1));
+            return Backoff.jittered(BACKOFF.after(failures), random);
         }
 
         synchronized void end() {

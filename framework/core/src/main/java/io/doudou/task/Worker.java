@@ -2,6 +2,7 @@ package io.doudou.task;
 
 import io.doudou.api.Spi;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,7 @@ public final class Worker implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Worker.class.getName());
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 5_000);
 
     private final Workers owner;
     private final String name;
@@ -262,9 +262,8 @@ public final class Worker implements AutoCloseable {
     }
 
     private void pause(int failures) {
-        var doubled = PAUSE_MIN.multipliedBy(1L << Math.min(failures - 1, 10));
         try {
-            ticker.sleep(doubled.compareTo(PAUSE_MAX) < 0 ? doubled : PAUSE_MAX);
+            ticker.sleep(BACKOFF.after(failures));
         } catch (Throwable woken) {
             // Usually by close: the loop checks whether to continue.
         }

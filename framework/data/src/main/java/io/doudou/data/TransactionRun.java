@@ -2,19 +2,16 @@ package io.doudou.data;
 
 import io.doudou.fault.Cancelled;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Runs work in a new transaction, with retries if they are configured. */
 record TransactionRun(Database database, Transaction terms, Ticker ticker, RandomGenerator random) {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-
-    /** The pause doubles up to 640 ms. */
-    private static final int DOUBLINGS_MAX = 5;
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 640);
 
     <T extends @Nullable Object, X extends Throwable> T call(Database.Work<T, X> work) throws X {
         for (int attempt = 1; ; attempt++) {
@@ -31,9 +28,8 @@ record TransactionRun(Database database, Transaction terms, Ticker ticker, Rando
 
     /** Gives the other transaction time to end; the jitter keeps two from colliding again. */
     private void pause(int attempt) {
-        long max = FIRST_PAUSE.toNanos() << Math.min(attempt - 1, DOUBLINGS_MAX);
         try {
-            ticker.sleep(Duration.ofNanos(random.nextLong(max / 2, max)));
+            ticker.sleep(Backoff.jittered(BACKOFF.after(attempt), random));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted between two attempts of a transaction", interrupted);

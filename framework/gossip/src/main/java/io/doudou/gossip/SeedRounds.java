@@ -2,6 +2,7 @@ package io.doudou.gossip;
 
 import io.doudou.gossip.Seeds.Seed;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,10 +20,8 @@ import java.util.function.Predicate;
  */
 final class SeedRounds {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-
-    /** The longest pause between two tries while there is no response. */
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
+    /** The pause between two tries while there is no response. */
+    private static final Backoff BACKOFF = Backoff.ofMillis(250, 4_000);
 
     /** How often seeds are resolved while other members are known. */
     private static final Duration STEADY_PAUSE = Duration.ofSeconds(10);
@@ -40,7 +39,7 @@ final class SeedRounds {
     private final Predicate<InetSocketAddress> isSelf;
     private final Consumer<Found> onResolved;
     private final Set<Seed> seeds = new LinkedHashSet<>();
-    private Duration pause = FIRST_PAUSE;
+    private Duration pause = BACKOFF.first();
     private long nextNanos;
     private boolean isResolving;
     private Set<InetSocketAddress> latest = Set.of();
@@ -73,7 +72,7 @@ final class SeedRounds {
     /** Adds seeds, and begins a round. */
     void add(Seeds more) {
         seeds.addAll(more.list());
-        pause = FIRST_PAUSE;
+        pause = BACKOFF.first();
         nextNanos = ticker.nanos();
     }
 
@@ -101,7 +100,7 @@ final class SeedRounds {
 
     /** No other member is left: begins a round soon. */
     void retrySoon() {
-        pause = FIRST_PAUSE;
+        pause = BACKOFF.first();
         nextNanos = Math.min(nextNanos, ticker.nanos() + pause.toNanos());
     }
 
@@ -118,11 +117,7 @@ final class SeedRounds {
     }
 
     private static Duration longer(Duration pause) {
-        if (pause.compareTo(MAX_PAUSE) > 0) {
-            return FIRST_PAUSE;
-        }
-        var twice = pause.multipliedBy(2);
-        return twice.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : twice;
+        return pause.compareTo(BACKOFF.max()) > 0 ? BACKOFF.first() : BACKOFF.next(pause);
     }
 
     private void begin() {

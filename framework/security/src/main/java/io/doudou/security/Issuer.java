@@ -10,6 +10,7 @@ import io.doudou.task.Worker;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.TokenBucket;
 
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +87,8 @@ final class Issuer implements Resource {
         this.connection = IssuerConnection.of(settings);
         this.ticker = ticker;
         this.workers = new Workers(ticker);
-        this.fetchLimit = new TokenBucket(FETCH_BURST, FETCH_INTERVAL, ticker);
-        this.retryLimit = new TokenBucket(1, RETRY_INTERVAL, ticker);
+        this.fetchLimit = new TokenBucket(FETCH_BURST, FETCH_INTERVAL.toNanos(), ticker.nanos());
+        this.retryLimit = new TokenBucket(1, RETRY_INTERVAL.toNanos(), ticker.nanos());
     }
 
     /** The main issuer. */
@@ -128,7 +129,7 @@ final class Issuer implements Resource {
                     if (current != null && current.keys() != keys) {
                         return current.keys();
                     }
-                    if (fetchLimit.tryAcquire()) {
+                    if (fetchLimit.tryTake(ticker.nanos())) {
                         fetchOrKeep();
                     }
                     return keys();
@@ -189,7 +190,7 @@ final class Issuer implements Resource {
                     if (current != null) {
                         return current.keys();
                     }
-                    if (!retryLimit.tryAcquire()) {
+                    if (!retryLimit.tryTake(ticker.nanos())) {
                         throw new IOException(url + " has not responded yet");
                     }
                     return fetch();

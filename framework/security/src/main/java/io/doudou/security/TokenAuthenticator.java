@@ -9,6 +9,7 @@ import io.doudou.http.LoginScheme;
 import io.doudou.http.Request;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.TokenBucket;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -52,7 +53,7 @@ final class TokenAuthenticator implements Authenticator {
         this.names = CallerNames.of(settings);
         this.skew = settings.get(LoginOptions.CLOCK_SKEW);
         this.ticker = ticker;
-        this.warningLimit = new TokenBucket(1, WARNING_INTERVAL, ticker);
+        this.warningLimit = new TokenBucket(1, WARNING_INTERVAL.toNanos(), ticker.nanos());
     }
 
     /**
@@ -80,7 +81,7 @@ final class TokenAuthenticator implements Authenticator {
         try {
             return caller(header);
         } catch (IOException failure) {
-            if (warningLimit.tryAcquire()) {
+            if (warningLimit.tryTake(ticker.nanos())) {
                 LOG.log(Level.WARNING, "no token can be checked: " + failure.getMessage());
             }
             throw Issuer.unreachable();

@@ -10,6 +10,7 @@ import io.doudou.plugin.FailoverClient;
 import io.doudou.registry.LeasedRegistry;
 import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,9 +31,7 @@ final class BlockingQueries implements LeasedRegistry.Reader {
     private static final Duration SUSPECT_WAIT = Duration.ofMillis(500);
 
     /** The pause between queries. It doubles while each query finds a change. */
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 1_000);
 
     /** Consul extends a wait by up to a sixteenth; the response needs time to arrive, too. */
     private static final int JITTER_DIVISOR = 16;
@@ -120,7 +119,7 @@ final class BlockingQueries implements LeasedRegistry.Reader {
     @Override
     public void follow(String service, Consumer<List<Service>> nodes) throws InterruptedException {
         var late = new LateNodes(ticker);
-        var pause = PAUSE_MIN;
+        var pause = BACKOFF.first();
         long index = 0;
         while (true) {
             long began = ticker.nanos();
@@ -130,8 +129,8 @@ final class BlockingQueries implements LeasedRegistry.Reader {
             // not wait.
             index = response.index() < index ? 0 : Math.max(1, response.index());
             // A service that changes all the time is queried once a second, others at once.
-            var isBusy = ticker.nanos() - began < PAUSE_MAX.toNanos();
-            pause = isBusy ? min(pause.multipliedBy(2), PAUSE_MAX) : PAUSE_MIN;
+            var isBusy = ticker.nanos() - began < BACKOFF.max().toNanos();
+            pause = isBusy ? BACKOFF.next(pause) : BACKOFF.first();
             ticker.sleep(pause);
         }
     }
@@ -140,9 +139,5 @@ final class BlockingQueries implements LeasedRegistry.Reader {
         var query = path(service) + "&index=" + index + "&wait=" + maxWait.toMillis() + "ms";
         return agent.get(
                 query, maxWait.plus(maxWait.dividedBy(JITTER_DIVISOR)).plus(RESPONSE_MARGIN));
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }

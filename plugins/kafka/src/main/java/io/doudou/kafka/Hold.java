@@ -1,6 +1,7 @@
 package io.doudou.kafka;
 
 import io.doudou.kafka.PartitionBacklog.Item;
+import io.doudou.time.pace.Backoff;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +14,7 @@ import java.util.List;
  */
 final class Hold {
 
-    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    private static final Duration PAUSE_USUAL_MAX = Duration.ofSeconds(30);
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 30_000);
     private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
     /** A pause is this many times as long as the delivery, which delays the other partitions. */
@@ -26,7 +26,7 @@ final class Hold {
     /** The records of the partition whose turn it would be. */
     final List<Item> parked = new ArrayList<>();
 
-    private long pauseNanos = PAUSE_MIN.toNanos();
+    private long pauses;
     private long dueNanos;
     private boolean isPausing;
 
@@ -37,9 +37,9 @@ final class Hold {
 
     /** Begins a pause after a delivery that took this long. */
     void pause(long nowNanos, long deliveryNanos) {
-        var wanted = Math.max(pauseNanos, PAUSE_PER_DELIVERY * deliveryNanos);
+        var wanted =
+                Math.max(BACKOFF.after(++pauses).toNanos(), PAUSE_PER_DELIVERY * deliveryNanos);
         dueNanos = nowNanos + Math.min(wanted, PAUSE_MAX.toNanos());
-        pauseNanos = Math.min(2 * pauseNanos, PAUSE_USUAL_MAX.toNanos());
         isPausing = true;
     }
 

@@ -10,6 +10,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +38,7 @@ final class Publishing implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Publishing.class.getName());
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(100);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 1_000);
 
     /** A server that comes back sooner was not restarted, so it has its queues. */
     private static final Duration RESTART_MIN = Duration.ofMillis(500);
@@ -60,7 +60,7 @@ final class Publishing implements AutoCloseable {
     // Confined to the worker.
     private @Nullable ConfirmedChannel channel;
     private @Nullable Connection watched;
-    private Duration pause = RETRY_MIN;
+    private Duration pause = BACKOFF.first();
     private boolean isFailing;
     private boolean isNew;
     private boolean hasExchange;
@@ -232,7 +232,7 @@ final class Publishing implements AutoCloseable {
         }
         isFailing = false;
         isNew = false;
-        pause = RETRY_MIN;
+        pause = BACKOFF.first();
     }
 
     private void settle() throws InterruptedException {
@@ -262,8 +262,7 @@ final class Publishing implements AutoCloseable {
         isFailing = true;
         worker.hindered(text);
         ticker.sleep(pause);
-        var twice = pause.multipliedBy(2);
-        pause = twice.compareTo(RETRY_MAX) < 0 ? twice : RETRY_MAX;
+        pause = BACKOFF.next(pause);
     }
 
     /** The server reads nothing from publishers while its memory or disk is short. */

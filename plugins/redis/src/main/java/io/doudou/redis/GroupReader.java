@@ -12,6 +12,7 @@ import io.doudou.redis.stream.TopicStream;
 import io.doudou.redis.wire.Connection;
 import io.doudou.time.Ticker;
 
+import io.doudou.time.pace.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,9 +27,8 @@ final class GroupReader {
     private static final Duration TAKEOVER_INTERVAL = Duration.ofSeconds(1);
 
     /** The pause while entries wait for other members, or for memory; it doubles. */
-    private static final Duration PAUSE_MIN = Duration.ofMillis(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(1, 128);
 
-    private static final Duration PAUSE_MAX = Duration.ofMillis(100);
 
     private final TopicStream stream;
     private final Member member;
@@ -55,7 +55,7 @@ final class GroupReader {
     private boolean isShared;
 
     private long takeoverDueNanos;
-    private Duration pause = PAUSE_MIN;
+    private Duration pause = BACKOFF.first();
 
     GroupReader(
             TopicStream stream,
@@ -145,10 +145,10 @@ final class GroupReader {
         var ready = isShared ? order.ready(held.waiting()) : held.waiting();
         if (ready.isEmpty()) {
             ticker.sleep(pause);
-            pause = pause.compareTo(PAUSE_MAX) < 0 ? pause.multipliedBy(2) : pause;
+            pause = BACKOFF.next(pause);
             return;
         }
-        pause = PAUSE_MIN;
+        pause = BACKOFF.first();
         for (var next : ready) {
             if (held.hasReturned()) {
                 break;

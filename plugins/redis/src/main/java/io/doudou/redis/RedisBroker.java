@@ -24,6 +24,7 @@ import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
+import io.doudou.time.pace.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +42,7 @@ public final class RedisBroker implements Broker {
     /** How long a publisher waits while a consumer group is full. */
     static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(2);
-    private static final Duration RETRY_MAX = Duration.ofMillis(100);
+    private static final Backoff BACKOFF = Backoff.ofMillis(2, 100);
 
     private final Redis redis;
     private final Ticker ticker;
@@ -126,13 +126,13 @@ public final class RedisBroker implements Broker {
         var entry = MessageEncoding.write(message, stream.isForeign());
         var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         long end = ticker.nanos() + timeout.toNanos();
-        var pause = RETRY_MIN;
+        var pause = BACKOFF.first();
         for (var fullGroup = put(stream, entry, timeout); !fullGroup.isEmpty(); ) {
             if (ticker.nanos() - end >= 0) {
                 throw groupFull(topic, fullGroup);
             }
             pause(topic, pause);
-            pause = pause.compareTo(RETRY_MAX) < 0 ? pause.multipliedBy(2) : RETRY_MAX;
+            pause = BACKOFF.next(pause);
             fullGroup = put(stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
         }
     }

@@ -9,6 +9,7 @@ import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.CallMetadata;
 import io.doudou.protocol.NodeCall;
 import io.doudou.stream.Source;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +34,7 @@ final class NodeStream implements Source<byte[]> {
     private static final int REFUSALS = 2;
 
     /** The first and the longest interval between probes for the end of the stream. */
-    private static final long PROBE_INTERVAL_MILLIS = 20;
-
-    private static final long PROBE_INTERVAL_MILLIS_MAX = 5_000;
+    private static final Backoff PROBES = Backoff.ofMillis(20, 5_000);
 
     private final NodeMessages messages;
     private final NodeCall call;
@@ -114,10 +113,9 @@ final class NodeStream implements Source<byte[]> {
 
     private void awaitEnd() {
         try {
-            var pauseMillis = PROBE_INTERVAL_MILLIS;
+            long probes = 0;
             do {
-                Thread.sleep(pauseMillis);
-                pauseMillis = Math.min(2 * pauseMillis, PROBE_INTERVAL_MILLIS_MAX);
+                Thread.sleep(PROBES.after(++probes));
             } while (!isReceiveDone && messages.sendEndProbe());
         } catch (InterruptedException | IOException over) {
             // The reader sees how the stream ended.

@@ -1,19 +1,20 @@
 package io.doudou.call.limit;
 
+import io.doudou.time.pace.TokenBucket;
+
 import java.time.Duration;
 import java.util.LinkedHashMap;
 
 /** Token buckets by key, of which the most recently used are kept. Not thread-safe. */
 final class Buckets {
 
-    /** About 1.5 MB when all are in use. */
+    /** About 2 MB when all are in use. */
     static final int KEYS_MAX = 16_384;
 
     private final int burst;
     private final long intervalNanos;
 
-    /** By key, when its bucket is full again. */
-    private final LinkedHashMap<Long, Long> fullNanos = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Long, TokenBucket> byKey = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
      * @param interval the time in which a bucket gains one token
@@ -25,24 +26,26 @@ final class Buckets {
 
     /** The nanoseconds until the bucket has a token. */
     long untilToken(long key, long now) {
-        return Math.max(0, untilFull(key, now) - (burst - 1) * intervalNanos);
+        var bucket = byKey.get(key);
+        return bucket == null ? 0 : bucket.untilToken(now);
     }
 
     /** The nanoseconds until the bucket has all its tokens. */
     long untilFull(long key, long now) {
-        return Math.max(0, fullNanos.getOrDefault(key, now) - now);
+        var bucket = byKey.get(key);
+        return bucket == null ? 0 : bucket.untilFull(now);
     }
 
     /** Takes this many tokens, or as many as there are. */
     void take(long key, int tokens, long now) {
-        var missing = untilFull(key, now) + tokens * intervalNanos;
-        fullNanos.put(key, now + Math.min(missing, burst * intervalNanos));
-        if (fullNanos.size() > KEYS_MAX) {
-            fullNanos.pollFirstEntry();
+        byKey.computeIfAbsent(key, _ -> new TokenBucket(burst, intervalNanos, now))
+                .drain(tokens, now);
+        if (byKey.size() > KEYS_MAX) {
+            byKey.pollFirstEntry();
         }
     }
 
     int size() {
-        return fullNanos.size();
+        return byKey.size();
     }
 }

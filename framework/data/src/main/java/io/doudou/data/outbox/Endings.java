@@ -6,6 +6,7 @@ import io.doudou.broker.DirectDelivery.Handled;
 import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.Message;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,7 +27,7 @@ final class Endings {
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(2);
-    private static final Duration SILENCE_PAUSE_MAX = Duration.ofMinutes(2);
+    private static final Backoff SILENCE = Backoff.ofMillis(1_000, 120_000);
 
     private final DeliveryTable table;
     private final BiConsumer<String, Message> outbox;
@@ -75,8 +76,7 @@ final class Endings {
     }
 
     private static Duration silencePause(PendingDelivery delivery) {
-        var doubled = Duration.ofSeconds(1L << Math.min(delivery.unanswered(), 10));
-        return doubled.compareTo(SILENCE_PAUSE_MAX) < 0 ? doubled : SILENCE_PAUSE_MAX;
+        return SILENCE.after(delivery.unanswered() + 1L);
     }
 
     private void failed(PendingDelivery delivery, String reason) {

@@ -6,6 +6,7 @@ import io.doudou.data.Dialect;
 import io.doudou.data.outbox.Attempt.Outcome;
 import io.doudou.data.outbox.StoredEvent.Position;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,6 +28,12 @@ import java.util.function.Supplier;
  * events are leased.
  */
 final class OutboxTable {
+
+    /** For an event that fails while others succeed. */
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 60_000);
+
+    /** The fixed pause while all deliveries fail, so that the broker's return is noticed soon. */
+    private static final Duration OUTAGE_PAUSE = Duration.ofSeconds(2);
 
     static final String NAME = "doudou_outbox";
 
@@ -131,7 +138,7 @@ final class OutboxTable {
     }
 
     private void recordFailure(Attempt attempt, boolean isSomeDelivered) {
-        var pause = OutboxBackoff.before(attempt.event().attempts() + 1, isSomeDelivered);
+        var pause = isSomeDelivered ? BACKOFF.after(attempt.event().attempts() + 1L) : OUTAGE_PAUSE;
         sql.execute(
                 """
                 update [doudou_outbox] set [attempts] = [attempts] + 1, [failure] = ?,

@@ -4,6 +4,7 @@ import io.doudou.fault.ServiceException;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +180,7 @@ final class Descriptions {
                         case OFTEN -> POLL;
                         case SELDOM -> UNKNOWN_RETRY_MAX;
                     };
-            pause = now.multipliedBy(2).compareTo(max) < 0 ? now.multipliedBy(2) : max;
+            pause = new Backoff(RETRY_MIN, max).next(now);
             return now;
         }
     }

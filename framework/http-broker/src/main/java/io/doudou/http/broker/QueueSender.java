@@ -6,6 +6,7 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.topic.Subscriber;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,7 @@ final class QueueSender {
     /** After so many failures to reach it, a subscriber without a queue counts as dead. */
     private static final int FAILURES_MAX = 3;
 
-    private static final Duration BACKOFF = Duration.ofMillis(20);
-    private static final int DOUBLINGS_MAX = 5;
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 640);
 
     private static final int NOT_FOUND = 404;
     private static final int DEAD_LETTER = 500;
@@ -154,9 +154,8 @@ final class QueueSender {
     }
 
     private void backOff(int round) {
-        var full = BACKOFF.toNanos() << Math.min(round, DOUBLINGS_MAX);
         try {
-            ticker.sleep(Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1)));
+            ticker.sleep(Backoff.jittered(BACKOFF.after(round + 1L), random));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while publishing", stopped);

@@ -3,6 +3,7 @@ package io.doudou.http.retry;
 import io.doudou.call.CallScope;
 import io.doudou.selector.Selector.Outcome;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -136,14 +137,15 @@ public final class Breaker {
     public record Rules(int failuresMax, Duration pause) {
 
         /** Avoiding an unreachable node costs callers nothing, so its pauses may grow. */
-        private static final int DOUBLINGS_MAX = 5;
+        private static final int GROWTH_MAX = 32;
 
         private long pauseEnd(long nowNanos) {
             return nowNanos + pause.toNanos();
         }
 
         private long ejectedUntil(long nowNanos, int failures) {
-            return nowNanos + (pause.toNanos() << Math.min(failures - 1, DOUBLINGS_MAX));
+            var backoff = new Backoff(pause, pause.multipliedBy(GROWTH_MAX));
+            return nowNanos + backoff.after(failures).toNanos();
         }
     }
 

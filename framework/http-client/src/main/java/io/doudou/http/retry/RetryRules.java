@@ -6,6 +6,7 @@ import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.time.pace.Backoff;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -44,8 +45,7 @@ public record RetryRules(
 
     /** Exponential backoff with jitter: between half and all of the doubled wait. */
     private Duration backoff(int retries) {
-        var full = Math.min(backoff.toNanos() << retries, backoffMax.toNanos());
-        return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
+        return Backoff.jittered(new Backoff(backoff, backoffMax).after(retries + 1L), random);
     }
 
     /**

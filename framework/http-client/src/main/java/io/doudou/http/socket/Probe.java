@@ -7,6 +7,7 @@ import io.doudou.http.FieldList;
 import io.doudou.http.Outgoing;
 import io.doudou.http.socket.Liveness.ProbeResult;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,8 +32,7 @@ final class Probe {
     static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration PAUSE_MIN = Duration.ofMillis(250);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(4);
+    private static final Backoff BACKOFF = Backoff.ofMillis(250, 4_000);
 
     /** Shorter interruptions of a network are common. */
     private static final Duration CUT_OFF_AFTER = Duration.ofSeconds(10);
@@ -81,13 +81,10 @@ final class Probe {
     void run(BooleanSupplier isNeeded) throws InterruptedException {
         connectedNanos = ticker.nanos();
         liveness.resetResponded();
-        var pause = PAUSE_MIN;
+        var pause = BACKOFF.first();
         while (isNeeded.getAsBoolean() && !isAlive(sendProbe())) {
             ticker.sleep(pause);
-            pause =
-                    pause.multipliedBy(2).compareTo(PAUSE_MAX) < 0
-                            ? pause.multipliedBy(2)
-                            : PAUSE_MAX;
+            pause = BACKOFF.next(pause);
         }
     }
 

@@ -3,18 +3,16 @@ package io.doudou.http.filter;
 import io.doudou.http.Response;
 import io.doudou.http.text.Rate;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.TokenBucket;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the rate of requests of each sender. Thread-safe.
  *
- * <p>Stores one number for each sender: the time at which all of its requests would have arrived if
- * they were evenly spaced (the generic cell rate algorithm of ATM networks). So the allowance
- * returns continuously, and not at the end of a window. Its memory is limited: senders are kept in
- * two generations, and when the new one is full, the senders in the old one start afresh.
+ * <p>Each sender has a token bucket. Memory is limited: senders are kept in two generations, and
+ * when the new one is full, the senders in the old one start afresh.
  */
 public final class RateLimit {
 
@@ -25,8 +23,8 @@ public final class RateLimit {
     private final Rate rate;
     private final long intervalNanos;
     private final Ticker ticker;
-    private volatile Map<String, AtomicLong> young = new ConcurrentHashMap<>();
-    private volatile Map<String, AtomicLong> old = new ConcurrentHashMap<>();
+    private volatile Map<String, TokenBucket> young = new ConcurrentHashMap<>();
+    private volatile Map<String, TokenBucket> old = new ConcurrentHashMap<>();
 
     /**
      * @param name the name of the limit, for clients that reach it
@@ -78,25 +76,17 @@ public final class RateLimit {
 
     /** Counts a request. */
     public RemainingQuota take(String sender) {
-        var fullAtNanos = of(sender);
-        var now = ticker.nanos();
-        while (true) {
-            var before = fullAtNanos.get();
-            var owed = Math.max(0, before - now);
-            var after = owed + intervalNanos;
-            if (after > rate.count() * intervalNanos) {
-                return new RemainingQuota(this, -1, after - rate.count() * intervalNanos);
-            }
-            if (fullAtNanos.compareAndSet(before, now + after)) {
-                return new RemainingQuota(
-                        this,
-                        Math.toIntExact(rate.count() - Math.ceilDiv(after, intervalNanos)),
-                        after);
-            }
+        var bucket = of(sender);
+        long now = ticker.nanos();
+        long untilFull = bucket.take(now);
+        if (untilFull == 0) {
+            return new RemainingQuota(this, -1, bucket.untilToken(now));
         }
+        long remaining = rate.count() - Math.ceilDiv(untilFull, intervalNanos);
+        return new RemainingQuota(this, Math.toIntExact(remaining), untilFull);
     }
 
-    private AtomicLong of(String sender) {
+    private TokenBucket of(String sender) {
         var known = young.get(sender);
         if (known != null) {
             return known;
@@ -105,8 +95,11 @@ public final class RateLimit {
             rotate();
         }
         var moved = old.get(sender);
-        return young.computeIfAbsent(
-                sender, first -> moved != null ? moved : new AtomicLong(ticker.nanos()));
+        var bucket =
+                moved != null
+                        ? moved
+                        : new TokenBucket(rate.count(), intervalNanos, ticker.nanos());
+        return young.computeIfAbsent(sender, _ -> bucket);
     }
 
     private synchronized void rotate() {

@@ -9,6 +9,7 @@ import io.doudou.task.Worker;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,7 @@ public final class LiveList implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(LiveList.class.getName());
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(100);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(2);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 2_000);
 
     /** How long to wait after a change, so that one read covers many changes. */
     private static final Duration DEBOUNCE = Duration.ofMillis(50);
@@ -57,7 +57,7 @@ public final class LiveList implements AutoCloseable {
     private final Worker listener;
 
     /** The backoff after the next failure. Confined to the refresh task. */
-    private Duration pause = RETRY_MIN;
+    private Duration pause = BACKOFF.first();
 
     /** Whether the Redis user may not subscribe to changes. Confined to the listener. */
     private boolean isUnsubscribed;
@@ -271,7 +271,7 @@ public final class LiveList implements AutoCloseable {
     /** Reads the list at intervals, after a change, and with short pauses after a failure. */
     private void refreshWhenDue() throws InterruptedException {
         var wait = hasLastReadFailed() ? pause : timing.wakeInterval();
-        pause = hasLastReadFailed() ? doubled(pause) : RETRY_MIN;
+        pause = hasLastReadFailed() ? BACKOFF.next(pause) : BACKOFF.first();
         if (wakeUps.tryAcquire(withJitter(wait), TimeUnit.NANOSECONDS) && !hasLastReadFailed()) {
             ticker.sleep(DEBOUNCE);
         }
@@ -292,11 +292,6 @@ public final class LiveList implements AutoCloseable {
 
     private boolean hasLastReadFailed() {
         return last.failure() != null;
-    }
-
-    private static Duration doubled(Duration pause) {
-        var twice = pause.multipliedBy(2);
-        return twice.compareTo(RETRY_MAX) < 0 ? twice : RETRY_MAX;
     }
 
     /** Adds up to 20 % of jitter, so that processes do not all read at the same moment. */
@@ -399,7 +394,7 @@ public final class LiveList implements AutoCloseable {
             listener.hindered(String.valueOf(lost.getMessage()));
             wakeUps.release();
         }
-        ticker.sleep(RETRY_MAX.dividedBy(4));
+        ticker.sleep(BACKOFF.max().dividedBy(4));
     }
 
     /** Takes the lock; the first use starts the background tasks. */
